@@ -13,7 +13,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.connection.cluster import ARUBA_API, CommandClient, if_readable, meta, with_cluster
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient, meta, with_cluster
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.installation.controllers import CONTROLLERS, delete_controllers, is_in_group
 from hooks.cli.installation.operators import ARUBA
@@ -21,7 +21,7 @@ from hooks.cli.objects.releasing.active_operators import explain_stop, find_acti
 from hooks.cli.objects.releasing.metadata import ReleaseResult, ReleaseTarget, release_object
 from hooks.cli.output.formatting import print_message, report_failure
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, if_readable
 from hooks.kube.transport import path_of
 
 PREAMBLE = "This command never calls the cloud: the cloud resources of these objects are not changed.\n"

@@ -3,7 +3,7 @@
 from argparse import Namespace
 
 from hooks.cli import remedies
-from hooks.cli.connection.cluster import CommandClient, if_readable, meta
+from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.installation.setup.remedies import READ_LOG
 from hooks.cli.objects.arguments import run_with_objects
 from hooks.cli.objects.component_lookup import annotate_component, component_path, find_component, poll_component
@@ -14,7 +14,7 @@ from hooks.cli.output.formatting import print_message, wrap_message
 from hooks.common.advice import Message, Subject
 from hooks.common.clock import Polling
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.common.times import format_precise
 from hooks.component.model.component import Component, read_component
 from hooks.component.model.gate import waiting_release

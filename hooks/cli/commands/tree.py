@@ -10,7 +10,6 @@ from hooks.aruba.model.failure_rules import WRITE_RULES
 from hooks.aruba.model.phases import GROUP
 from hooks.cli import remedies
 from hooks.cli.components.live_edits import LiveEditFinder, LiveEdits
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.arguments import describe_scope, is_component_plugin, run_with_objects
 from hooks.cli.objects.billable import summarize_billable
@@ -29,6 +28,7 @@ from hooks.common.advice.responses import split_response
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import if_readable
 from hooks.common.text import list_first, one_line
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Phase, Readiness

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from hooks.aruba.model.phases import GROUP as ARUBA_GROUP
 from hooks.cli.commands.install import requested_charts, run_with_helm
-from hooks.cli.connection.cluster import CommandClient, cluster_access, if_readable, meta, with_cluster
+from hooks.cli.connection.cluster import CommandClient, cluster_access, meta, with_cluster
 from hooks.cli.installation.controllers import CLEANUP_FINALIZER, is_kept_by_helm, read_controllers
 from hooks.cli.installation.operators import CHARTS
 from hooks.cli.installation.releases import api
@@ -21,7 +21,7 @@ from hooks.cli.objects.object_client import CommandError
 from hooks.cli.output.formatting import print_message
 from hooks.common.clock import Polling
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.common.text import list_first
 from hooks.component.model.names import GROUP as COMPONENT_GROUP
 

@@ -6,7 +6,6 @@ from copy import copy
 from functools import partial
 
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.connection.cluster_flags import with_cluster_flags
 from hooks.cli.diagnosis import built_in, output
 from hooks.cli.diagnosis.diagnosis import Diagnosis
@@ -19,6 +18,7 @@ from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.objects.views import ObjectView
 from hooks.cli.output.formatting import report_failure
 from hooks.common.kube_types.keys import Key
+from hooks.common.kube_types.results import if_readable
 
 
 def run(args: Namespace) -> int:

@@ -14,7 +14,7 @@ from hooks.cli import remedies
 from hooks.cli.components.edit_fate import AUTOSCALED, Fate, cannot_apply, fate_of_deletion, fate_of_edit
 from hooks.cli.components.owned_objects import OwnedObjectReader
 from hooks.cli.components.revisions import current_revision, read_revision
-from hooks.cli.connection.cluster import CommandClient, if_readable
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.keys import advise_command, key_as_json
 from hooks.cli.objects.views import parse_component
 from hooks.common.advice import Advice
@@ -22,7 +22,7 @@ from hooks.common.advice.details import advice_as_json
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, if_readable
 from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.engine.decide.fields.autoscaling import scale_targets

@@ -4,12 +4,12 @@ from collections import Counter
 from collections.abc import Mapping
 from functools import partial
 
-from hooks.cli.connection.cluster import CommandClient, if_readable, meta, path_if_served
+from hooks.cli.connection.cluster import CommandClient, meta, path_if_served
 from hooks.cli.objects.cached_reader import MAX_NAMESPACED_REQUESTS
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.component.model.names import OWNER_ID
 from hooks.kube.answers import Answers
 from hooks.kube.client import METADATA_LIST, METADATA_ONLY

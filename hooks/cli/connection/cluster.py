@@ -10,7 +10,7 @@ import os
 import sys
 from argparse import Namespace
 from collections.abc import Awaitable, Callable, Iterable, Mapping
-from typing import Any, TypeVar
+from typing import Any
 
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
@@ -37,8 +37,6 @@ METACONTROLLER_API = "/apis/metacontroller.k8s.io/v1alpha1"
 ADMISSION_API = "/apis/admissionregistration.k8s.io/v1"
 CRD_API = "/apis/apiextensions.k8s.io/v1"
 PROGRESS_LABEL = "Objects read"
-
-Result = TypeVar("Result")
 
 
 class CommandClient(KubeClient):
@@ -133,14 +131,6 @@ def _strip_managed_fields(item: Raw) -> Raw:
     for manager in dict_at(item, "metadata").get("managedFields") or ():
         manager["fieldsV1"] = {part: {} for part in manager.get("fieldsV1") or ()}
     return item
-
-
-async def if_readable(read: Awaitable[Result]) -> Result | None:
-    """Returns None if the read fails. It is for results that a command can do without, and never proves an absence."""
-    try:
-        return await read
-    except RequestFailed:
-        return None
 
 
 async def is_absent(read: Awaitable[object]) -> bool:

@@ -10,11 +10,11 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.connection.cluster import CommandClient, if_readable
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.connection.published_settings import read_published_settings
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, if_readable
 from hooks.component.model.resources import COMPONENT
 from hooks.kube.responses import json_body
 from hooks.kube.transport import JSON

@@ -2,8 +2,9 @@
 
 import json
 
-from hooks.cli.connection.cluster import CommandClient, if_readable
+from hooks.cli.connection.cluster import CommandClient
 from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.results import if_readable
 
 SETTINGS_ROLE = "component-operator-settings"
 _PATH = f"/apis/rbac.authorization.k8s.io/v1/clusterroles/{SETTINGS_ROLE}"

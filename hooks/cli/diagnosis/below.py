@@ -4,14 +4,13 @@ from typing import NamedTuple
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.keys import cloud_key
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.inventory import local_entries
 from hooks.cli.objects.keys import display_order, is_component, is_schedule
 from hooks.cli.objects.views import ObjectView, parse_object
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dict_at, dig
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 
 
 def last_copy_of(schedule: ObjectView) -> list[Key]:

@@ -10,7 +10,6 @@ from hooks.aruba.model.remedies import KEEP_RESOURCE, OVERRIDE_MEMBER, UNDELETE_
 from hooks.aruba.model.remedies import UNDELETE as UNDELETE_OBJECT
 from hooks.aruba.schedules.report import LAST_RUN_FAILED
 from hooks.cli import remedies
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.diagnosis.below import last_copy_of
 from hooks.cli.diagnosis.diagnosis import (
     Candidate,
@@ -29,7 +28,7 @@ from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.component.model.messages import without_advice
 
 WAITING_REASONS = frozenset(

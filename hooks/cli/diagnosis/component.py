@@ -1,7 +1,7 @@
 """Examines a Component: its source, its dependencies, and its objects and hooks."""
 
 from hooks.cli.components.live_edits import LiveEditFinder, LiveEdits
-from hooks.cli.connection.cluster import if_readable, meta
+from hooks.cli.connection.cluster import meta
 from hooks.cli.diagnosis import finalizers, health_checks, remedies, workload
 from hooks.cli.diagnosis.diagnosis import (
     NOT_FOUND,
@@ -28,7 +28,7 @@ from hooks.cli.remedies import EXPLAIN, RECONCILE
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.common.text import capitalize, list_first
 from hooks.component.model.component import Component, keeps_history, read_component
 from hooks.component.model.dependencies import unmet_reason

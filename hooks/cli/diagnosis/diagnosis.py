@@ -8,7 +8,6 @@ from typing import NamedTuple
 
 from hooks.cli import remedies
 from hooks.cli.components.live_edits import LiveEdits
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.diagnosis.below import FailureFinder
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.keys import AnyKey, advise_command, is_component
@@ -16,7 +15,7 @@ from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Advice, Message, Subject, Tool
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, if_readable
 from hooks.common.text import list_first
 from hooks.component.model.source_revisions import SourceRevisions
 

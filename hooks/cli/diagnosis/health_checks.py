@@ -3,7 +3,6 @@
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.diagnosis import remedies
 from hooks.cli.diagnosis.diagnosis import NOT_READY, Candidate, Diagnosis, SearchContext
 from hooks.cli.objects.inventory import inventory_of, local_entries
@@ -12,7 +11,7 @@ from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.common.text import capitalize, list_first
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
 from hooks.component.engine.observe.readiness import assess_with_check, check_input, check_result

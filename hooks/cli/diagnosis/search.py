@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from functools import partial
 
 from hooks.cli.components.live_edits import LiveEditFinder
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.connection.cluster_flags import with_cluster_flags
 from hooks.cli.diagnosis import built_in, cloud, component, output, service, workload
 from hooks.cli.diagnosis.diagnosis import Candidate, Cause, Diagnosis, SearchContext
@@ -15,6 +14,7 @@ from hooks.cli.objects.keys import AnyKey, is_component
 from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.objects.views import ObjectView, parse_object
 from hooks.common.kube_types.keys import Key
+from hooks.common.kube_types.results import if_readable
 
 
 async def diagnose_objects(

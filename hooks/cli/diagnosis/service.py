@@ -1,6 +1,5 @@
 """Examines the Pods, ports and load balancer of a Service. A Component counts a Service as ready without them."""
 
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.diagnosis import remedies, workload
 from hooks.cli.diagnosis.diagnosis import NOT_READY, Candidate, Cause, Diagnosis, SearchContext
 from hooks.cli.objects.inventory import local_entries
@@ -8,7 +7,7 @@ from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, if_readable
 from hooks.component.model.kinds import DAEMON_SET, DEPLOYMENT, SERVICE, STATEFUL_SET
 from hooks.component.model.pods import blocks_workload
 

@@ -2,11 +2,11 @@
 
 from datetime import datetime, timedelta
 
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.diagnosis.diagnosis import Diagnosis, SearchContext
 from hooks.cli.objects.views import ObjectView
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import if_readable
 from hooks.common.text import one_line
 from hooks.common.times import parse_time
 from hooks.component.model.pods import event_time

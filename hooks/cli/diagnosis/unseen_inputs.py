@@ -1,6 +1,5 @@
 """Finds the changes that a Ready Component has not applied yet, because nothing has told the operator about them."""
 
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.diagnosis.diagnosis import SearchContext
 from hooks.cli.objects.inventory import source_of
 from hooks.cli.objects.keys import advise_command
@@ -9,6 +8,7 @@ from hooks.cli.remedies import RECONCILE, RESUME_SOURCE
 from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.results import if_readable
 from hooks.common.text import list_first
 from hooks.common.times import format_duration, parse_time
 from hooks.component.model.component import Component

@@ -2,7 +2,7 @@
 
 import re
 
-from hooks.cli.connection.cluster import if_readable, meta
+from hooks.cli.connection.cluster import meta
 from hooks.cli.diagnosis import finalizers, remedies
 from hooks.cli.diagnosis.diagnosis import NOT_FOUND, NOT_READY, OUTDATED, Candidate, Cause, Diagnosis, SearchContext
 from hooks.cli.installation.setup.remedies import READ_LOG
@@ -10,7 +10,7 @@ from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.common.text import capitalize
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
 from hooks.component.engine.observe.readiness import assess_status

@@ -1,13 +1,13 @@
 """Reads the settings with which the Component operator is installed, for `doctor` and the previews."""
 
-from hooks.cli.connection.cluster import CommandClient, if_readable
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.connection.published_settings import read_published_settings
 from hooks.cli.inspection.finding import Finding, fail, ok, skip, warn
 from hooks.cli.inspection.settings_sources import read_sources
 from hooks.cli.installation.setup import InstallMethod, OperatorSetup
 from hooks.cli.installation.setup.detection import runs_local_mode
 from hooks.cli.installation.workloads import Workload, list_workloads
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.common.text import list_first
 from hooks.component.names import NAMESPACE
 from hooks.component.settings import Settings

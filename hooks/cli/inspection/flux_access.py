@@ -4,14 +4,14 @@ A problem is only a warning, because not every network plugin enforces the polic
 kinds of a network plugin are not checked.
 """
 
-from hooks.cli.connection.cluster import CommandClient, if_readable, is_absent, meta
+from hooks.cli.connection.cluster import CommandClient, is_absent, meta
 from hooks.cli.inspection.finding import Finding, not_checked, ok, read_for_check, warn
 from hooks.cli.inspection.network_policies import Connection, admits, isolates
 from hooks.cli.inspection.remedies import ADMIT_TO_FLUX
 from hooks.cli.installation.setup import Step
 from hooks.cli.installation.workloads import Workload
 from hooks.common.kube_types.objects import dict_at
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, if_readable
 from hooks.common.text import list_first
 from hooks.component.manifests.flux_policy import ARTIFACT_PORT, ARTIFACT_SERVERS, flux_policy
 from hooks.component.names import FLUX_API_VERSION

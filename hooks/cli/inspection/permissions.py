@@ -5,10 +5,11 @@ from collections.abc import Iterable, Sequence
 from itertools import product
 from typing import Any, NamedTuple
 
-from hooks.cli.connection.cluster import CommandClient, if_readable
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.finding import Finding, fail, ok, read_for_check
 from hooks.cli.installation.setup import Step
 from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.results import if_readable
 
 REVIEWS_PATH = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
 MAX_NAMED = 5

@@ -6,11 +6,12 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import CommandClient, if_readable, meta
+from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.inspection import remedies
 from hooks.cli.inspection.finding import Finding, ok, read_for_check, warn
 from hooks.cli.inspection.rbac import GROUPS_OF_ALL, SYSTEM_NAMESPACES, Grant, Grantee, Rbac, read_rbac
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import if_readable
 from hooks.common.text import list_first
 from hooks.component.model.names import GROUP
 

@@ -1,7 +1,6 @@
 """Finds what would delete an object again after an undelete, and the step that cancels its deletion."""
 
 from hooks.aruba.model.remedies import advise_undelete
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.inventory import inventory_of
 from hooks.cli.objects.keys import is_component
@@ -9,6 +8,7 @@ from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Advice, Tool
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import if_readable
 from hooks.component.model.keys import component_key
 from hooks.component.model.remedies import UNDELETE
 

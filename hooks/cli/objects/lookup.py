@@ -3,7 +3,6 @@
 from argparse import Namespace
 
 from hooks.aruba.model.keys import cloud_key
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.objects.arguments import find_by_name, is_component_plugin, parse_object_names
 from hooks.cli.objects.cached_reader import CachedReader, ObjectListing
 from hooks.cli.objects.component_lookup import find_component
@@ -12,6 +11,7 @@ from hooks.cli.objects.object_client import CommandError
 from hooks.cli.objects.object_tree import sort_owners_first
 from hooks.cli.objects.views import ObjectView, parse_component
 from hooks.common.kube_types.keys import Key
+from hooks.common.kube_types.results import if_readable
 from hooks.component.model.resources import COMPONENT
 
 

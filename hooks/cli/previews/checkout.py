@@ -15,14 +15,14 @@ from hooks.cli.checkout.folder import open_checkout, open_commit
 from hooks.cli.checkout.roots import Child, Roots, read_roots, with_namespace
 from hooks.cli.checkout.source_folder import SourceFolder
 from hooks.cli.checkout.sources import OwnSources, source_of
-from hooks.cli.connection.cluster import CommandClient, if_readable
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.usage.render import KUBE_VERSION
 from hooks.common.clock import SystemClock
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.common.text import list_first
 from hooks.component.model.component import Component, read_component
 from hooks.component.model.owners import has_owner

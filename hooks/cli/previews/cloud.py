@@ -25,7 +25,7 @@ from hooks.aruba.planning.simulation import FinalStatus, PlannedAction, PlanVerb
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.settings import Settings
 from hooks.cli.connection.cloud import RetryingCloud, with_key_hints
-from hooks.cli.connection.cluster import CommandClient, if_readable, path_name
+from hooks.cli.connection.cluster import CommandClient, path_name
 from hooks.cli.objects.cached_reader import MAX_NAMESPACED_REQUESTS
 from hooks.cli.output.formatting import terminal_width
 from hooks.cli.previews.admission import check_admission
@@ -50,7 +50,7 @@ from hooks.cli.previews.warnings import ObjectWarning, find_planned_warnings, re
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, with_annotations
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, if_readable
 from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first

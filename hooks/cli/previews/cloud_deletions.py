@@ -6,11 +6,12 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.planning import FinalStatus, ShadowObjects
-from hooks.cli.connection.cluster import CommandClient, if_readable, path_name
+from hooks.cli.connection.cluster import CommandClient, path_name
 from hooks.cli.installation.operators import ARUBA
 from hooks.cli.installation.setup.detection import PART_OF
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dict_at, dig
+from hooks.common.kube_types.results import if_readable
 from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED
 from hooks.common.text import list_first
 

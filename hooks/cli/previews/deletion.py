@@ -2,13 +2,13 @@
 
 from collections.abc import Iterable, Sequence
 
-from hooks.cli.connection.cluster import CommandClient, if_readable
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import RequestFailed, RequestRefused
+from hooks.common.kube_types.results import RequestFailed, RequestRefused, if_readable
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.engine.act.deletion_checks import describe_foreign_instance
 from hooks.component.engine.act.deletion_preview import (

@@ -11,9 +11,10 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.wire import Listing, Reading
 from hooks.aruba.planning import CloudReader, FinalStatus, ShadowObjects
-from hooks.cli.connection.cluster import ARUBA_API, CommandClient, if_readable
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.results import if_readable
 from hooks.kube.transport import path_of
 
 MAX_REPEATS = 2

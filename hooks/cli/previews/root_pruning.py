@@ -8,13 +8,12 @@ from collections.abc import AsyncIterator, Container, Iterator, Sequence
 from pathlib import PurePosixPath
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.previews.checkout import CheckoutRoots
 from hooks.common.advice import Message, Tool
 from hooks.common.advice.subject import Applier
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.component.engine.decide.pruning.data_loss import DataLoss, find_loss
 from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.observe.kinds import read_kinds

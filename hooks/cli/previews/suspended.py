@@ -8,11 +8,12 @@ from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.phases import API_VERSION, GROUP
 from hooks.aruba.planning import FinalStatus, PlannedAction
 from hooks.aruba.schedules.model import SCHEDULE
-from hooks.cli.connection.cluster import ARUBA_API, CommandClient, if_readable
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient
 from hooks.cli.objects.views import parse_object
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.common.kube_types.results import if_readable
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.kube.transport import path_of
 

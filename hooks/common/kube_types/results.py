@@ -4,7 +4,10 @@ An expected answer is a value: the object, None if there is none, or `Stale` for
 raises `RequestFailed`, which is caught where the code decides on it.
 """
 
-from typing import NamedTuple
+from collections.abc import Awaitable
+from typing import NamedTuple, TypeVar
+
+_T = TypeVar("_T")
 
 
 class Stale(NamedTuple):
@@ -59,3 +62,11 @@ class RequestFailed(Exception):
 
 class RequestRefused(RequestFailed):
     """The failure is permanent, as that of a missing permission is."""
+
+
+async def if_readable(read: Awaitable[_T]) -> _T | None:
+    """Returns None if the read fails. It is for results that the caller can do without, and never proves an absence."""
+    try:
+        return await read
+    except RequestFailed:
+        return None

@@ -10,7 +10,7 @@ from cachetools import LRUCache, TTLCache
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.engine.decide.applying.not_waiting import advise_passing_dependency
@@ -141,11 +141,8 @@ class DependencyChecker:
         """Says whether the labels show that there is no further depender. Without the label, that is unknown."""
         if HAS_DEPENDERS not in (component["metadata"].get("labels") or {}):
             return False
-        try:
-            labelled = await self._search.find_dependers(component)
-        except RequestFailed:
-            return False
-        return set(map(component_key_of, labelled)) <= set(known)
+        labelled = await if_readable(self._search.find_dependers(component))
+        return labelled is not None and set(map(component_key_of, labelled)) <= set(known)
 
     def _listing_for(self, component: Raw) -> GraphListing:
         scope = self._search.dependency_scope(component["metadata"]["namespace"])

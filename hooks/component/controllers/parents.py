@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.decide.other_components.parents import (
@@ -38,9 +38,7 @@ async def wait_for_parent(component: Component, ports: Ports) -> Outcome | Key |
         return None
     if is_dropped(component.raw) or ports.client.is_preview:
         return None
-    parent = None
-    with suppress(RequestFailed):
-        parent = await ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name)
+    parent = await if_readable(ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name))
     if parent is None:
         return None
     if is_held_by_parent(component.raw, parent, status.lastAttemptedDigest):

@@ -78,8 +78,7 @@ async def _run_pass(
     polls = [RETRY_DELAY] if watch.must_poll else []
     if not await ensure_watch_leases(outcome, leases, ports):
         polls.append(MISSING_LEASE_POLL)
-    reply = _build_reply_with_polls(call, component, outcome, ports, polls)
-    reply = await _with_guarded_inputs(reply, guard)
+    reply = await _complete_reply(call, component, outcome, ports, guard, polls)
     await (watch.unsubscribe() if outcome is DELETED else watch.announce(reply.status))
     return _record_reply(call, component, outcome, reply, recorder)
 
@@ -131,29 +130,21 @@ def _record_reply(
     return FinalizeReply(**dict(reply), finalized=outcome is DELETED) if call.finalizing else reply
 
 
-def _build_reply_with_polls(
-    call: SyncCall, component: Component, outcome: Outcome, ports: Ports, polls: list[float]
+async def _complete_reply(
+    call: SyncCall, component: Component, outcome: Outcome, ports: Ports, guard: InputGuard, polls: list[float]
 ) -> SyncReply:
-    """Returns the reply, with a next pass that is early enough for all that is not watched."""
+    """Returns the reply, whose status also has the source's throttle and the guarded inputs.
+
+    The next pass is early enough for these two, and for all that is not watched.
+    """
     now = ports.clock.now()
     reply = build_reply(component, outcome, now, is_wait_watched(component, outcome, call))
-    reply = _with_source_throttle(reply, component, ports)
     delays = [reply.resyncAfterSeconds, *poll_delays(component, outcome, call, now), *polls]
-    return SyncReply(status=reply.status, resyncAfterSeconds=min(delays))
-
-
-async def _with_guarded_inputs(reply: SyncReply, guard: InputGuard) -> SyncReply:
-    status, delay = await guard.update(reply.status), reply.resyncAfterSeconds
-    if guard.failure:
-        delay = min(delay, retry_delay(guard.failure))
-    return SyncReply(status=status, resyncAfterSeconds=delay)
-
-
-def _with_source_throttle(reply: SyncReply, component: Component, ports: Ports) -> SyncReply:
-    """Adds the source's throttle to the status, and requeues no later than at the end of that throttle."""
     status = {name: value for name, value in reply.status.items() if name != "sourceWait"}
-    throttles, delay = ports.sources.throttles, reply.resyncAfterSeconds
     if component.spec and (wait := ports.sources.current_wait(component.namespace, component.spec.sourceRef)):
         status["sourceWait"] = wait.model_dump()
-        delay = min(delay, throttles.remaining(wait) + REQUEUE_NOW)
-    return SyncReply(status=status, resyncAfterSeconds=delay)
+        delays.append(ports.sources.throttles.remaining(wait) + REQUEUE_NOW)
+    status = await guard.update(status)
+    if guard.failure:
+        delays.append(retry_delay(guard.failure))
+    return SyncReply(status=status, resyncAfterSeconds=min(delays))

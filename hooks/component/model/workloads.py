@@ -49,6 +49,17 @@ def value_at(value: Any, *path: str) -> Any:
     return next(values_at(value, *path), None)
 
 
+def with_value(obj: Raw, pointer: tuple[str, ...], value: Any) -> Raw:
+    """Returns a copy with this value. None removes the field."""
+    step, rest = pointer[0], pointer[1:]
+    if not rest:
+        return {name: old for name, old in obj.items() if name != step} if value is None else obj | {step: value}
+    inner = obj.get(step)
+    if not isinstance(inner, dict) and value is None:
+        return obj
+    return obj | {step: with_value(inner if isinstance(inner, dict) else {}, rest, value)}
+
+
 def pod_spec(obj: Raw) -> Any:
     """Returns the spec of the object's Pods, or None."""
     return obj.get("spec") if obj.get("kind") == "Pod" else dig(obj, "spec", "template", "spec")

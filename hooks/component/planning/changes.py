@@ -15,8 +15,10 @@ from hooks.component.engine.decide.pruning.keep_or_delete import Deletion
 from hooks.component.engine.read.described import field_values, find_switch
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.diff import NOTHING_HIDDEN, HiddenFields, changed_fields, comparable_content
+from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import NAMESPACE, PERMISSION_KINDS, STATEFUL_SET, deletes_pvcs
 from hooks.component.model.names import OWNER_ID
+from hooks.component.model.owners import have_same_owner
 from hooks.component.model.redaction import is_secret
 from hooks.component.model.status import Item
 from hooks.component.planning.shadow import ShadowWrite
@@ -135,8 +137,8 @@ def _summarize_history(
     if verb is ChangeVerb.ADOPT and item.since:  # a shared CRD passes to another Component that uses it
         return ObjectChange(Wave.of(item), ChangeVerb.ORPHAN, item.key, remarks=("is kept for another Component",))
     if verb is ChangeVerb.ADOPT and before and after:
-        owner = _owner_value(before, "annotations")
-        if owner not in ("", _owner_value(after, "annotations")):
+        owner = annotations_of(before).get(OWNER_ID)
+        if owner and owner != annotations_of(after).get(OWNER_ID):
             remarks.append(f"is taken from Component {owner.partition('/')[2]}")
     loss, is_expanded = NO_LOSS, any(entry.orphans for entry in history)
     if is_expanded:
@@ -187,13 +189,9 @@ def _classify(before: Raw | None, after: Raw | None, created: bool) -> ChangeVer
         return ChangeVerb.DELETE if before else ChangeVerb.CREATE
     if created:
         return ChangeVerb.RECREATE
-    if _owner_value(before, "labels") != _owner_value(after, "labels"):
+    if not have_same_owner(before, after):
         return ChangeVerb.ADOPT
     # An object that was given back to Helm or Flux still has the label of the earlier Component.
     if is_managed_by_other_tool(before) and not is_managed_by_other_tool(after):
         return ChangeVerb.ADOPT
     return None if comparable_content(before) == comparable_content(after) else ChangeVerb.CHANGE
-
-
-def _owner_value(obj: Raw, part: str) -> str:
-    return str((obj["metadata"].get(part) or {}).get(OWNER_ID, ""))

@@ -14,7 +14,7 @@ from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Raw, dict_at, dig
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.common.times import format_time
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.importing.fields import explain_flux_field
@@ -66,9 +66,7 @@ async def overlay_manifest(manifest: Manifest, namespace: str, own: OperatorObje
 async def _overlay_other(resource: ApiResource, obj: Raw, own: OperatorObjects) -> Applied:
     """Merges the manifest into the live object much as `kubectl apply` does. A dry run adds the defaults."""
     key = Key.of(obj)
-    live = None
-    with suppress(RequestFailed):
-        live = await own.real.get(resource, key.namespace, key.name)
+    live = await if_readable(own.real.get(resource, key.namespace, key.name))
     if live is None:
         return Applied(None, obj | {"metadata": _as_created(obj, own)})
     is_built_in = "." not in resource.group or resource.group.endswith(".k8s.io")

@@ -69,6 +69,7 @@ class ComponentPasses:
     def __init__(self, raw: Raw, context: RunContext, *, is_requested: bool) -> None:
         self.name = component_key_of(raw)
         self._first: Raw = {"status": {}} | raw
+        self._first_inventory = _inventory_of(self._first)
         self.raw: Raw = self._first
         self.is_requested = is_requested
         self.is_below_dropped = False
@@ -295,7 +296,7 @@ class ComponentPasses:
         is_leaving = self.is_deleted or is_dropped(self.raw)
         if is_ready or is_leaving or self.is_resumed or not waits_for_readiness(self.raw):
             return False
-        before = {item.key: item.digest for item in self._first_inventory() if item.is_needed}
+        before = {item.key: item.digest for item in self._first_inventory if item.is_needed}
         after = {item.key: item.digest for item in _inventory_of(self.raw) if item.is_needed}
         is_changed = before != after or applied_digest(self._first) != applied_digest(self.raw)
         unchanged = (after.keys() & self.unready) - {write.key for write in self.writes}
@@ -331,9 +332,6 @@ class ComponentPasses:
             return await read_kinds(await target.resources(), target)
         except RequestFailed:
             return default_kinds()
-
-    def _first_inventory(self) -> tuple[Item, ...]:
-        return _inventory_of(self._first)
 
 
 def _inventory_of(raw: Raw) -> tuple[Item, ...]:

@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.component.clusters.target import ClusterResolver, TargetCluster
 from hooks.component.controllers.dependencies import ListGraph
 from hooks.component.controllers.ports import PrepareStored
@@ -202,10 +202,7 @@ class ReleaseSecrets(ShadowCluster):
 
     async def get(self, resource: ApiResource, namespace: str, name: str) -> Raw | None:
         planned = self.state.objects.get(Key(resource.group, resource.kind, namespace, name))
-        try:
-            return planned or await self.real.get(resource, namespace, name)
-        except RequestFailed:
-            return None
+        return planned or await if_readable(self.real.get(resource, namespace, name))
 
     async def replace(self, resource: ApiResource, obj: Raw) -> WriteResult:
         self.state.objects[Key.of(obj)] = obj

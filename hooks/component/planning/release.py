@@ -8,7 +8,7 @@ from hooks.component.controllers.release import roll_out
 from hooks.component.engine.report.outcome import Outcome, fault_result
 from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError
-from hooks.component.model.status import Gate, Item, Operation, PassedRevision, State
+from hooks.component.model.status import Gate, Operation, PassedRevision
 from hooks.component.planning.passes import RunContext
 from hooks.component.planning.rollback import ReachedRun
 from hooks.component.stored.revision import StoredRevision
@@ -38,6 +38,3 @@ class ReleaseRun(ReachedRun):
             return await roll_out(PassContext(component, release, target, ports), desired._replace(is_held=True))
         except FaultError as error:
             return fault_result(error.fault)
-
-    def _pruned_later(self, outcome: Outcome) -> list[Item]:
-        return [] if outcome.state is State.READY else super()._pruned_later(outcome)

@@ -154,21 +154,18 @@ class RollbackRun(ReachedRun):
 
         It may also wait for a child, whose files can have changed with the rejected commit.
         """
-        was_needed = {item.key for item in self._first_inventory() if item.is_needed}
+        was_needed = {item.key for item in self._first_inventory if item.is_needed}
         for key, text in unready.items():
             if key in was_needed and key[:2] != COMPONENT_KIND:
                 planned.notes.append(f"{key} is not ready, and the rollback does not change it: {text}")
             else:
                 super()._report_waits(planned, {key: text})
 
-    def _pruned_later(self, outcome: Outcome) -> list[Item]:
-        return [] if outcome.state is State.READY else super()._pruned_later(outcome)
-
     def _report_unread(self, planned: ComponentPlan) -> None:
         """Replaces the changes of the objects that the user may not read, because the passes took them for missing."""
         unread = self._unread or set()
         planned.changes = [change for change in planned.changes if change.key not in unread]
-        digests = {item.key: item.digest for item in self._first_inventory() if item.lastAppliedAt}
+        digests = {item.key: item.digest for item in self._first_inventory if item.lastAppliedAt}
         records = (item for key, item in self._items.items() if key in unread)
         kept = {item.key for item in self.outcome.changes.inventory or ()} if self.outcome else set()
         affected = [item.key for item in records if item.key not in kept or item.digest != digests.get(item.key)]

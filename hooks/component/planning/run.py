@@ -54,7 +54,7 @@ class ComponentRun(ComponentPasses):
         planned.suspended_object = self.raw if self.is_resumed else None
         planned.waits_for_resume = not self._is_ready_before_resume
         outcome, observed = self.outcome, self._observed
-        keys = (*self._items, *(item.key for item in self._first_inventory()))
+        keys = (*self._items, *(item.key for item in self._first_inventory))
         self._context.own.redactor.allow((self.name.namespace, self.name.name, *(name for key in keys for name in key)))
         if outcome is None:
             return self._without_result(planned)
@@ -101,12 +101,12 @@ class ComponentRun(ComponentPasses):
     def _report_progress(self, planned: ComponentPlan, outcome: Outcome, deletions: Mapping[Key, Deletion]) -> None:
         """Says how far the operation gets, and what it leaves for later."""
         observed = self._observed
-        planned.notes += self._rollback_notes(planned)
+        planned.notes += self._rollback_notes(planned, outcome)
         if self.is_deleted:
             planned.unchanged = {}
         elif outcome.state is State.READY and observed.rendered and outcome.reason is not Reason.ROLLED_BACK:
             planned.unchanged = self._unchanged_manifests(observed.rendered)
-        elif pruned := self._pruned_later(outcome):
+        elif outcome.state is not State.READY and (pruned := self._pruned_later(outcome)):
             names = list_first([str(item.key) for item in pruned])
             planned.notes.append(f"the manifests no longer have {names}; pruning comes last")
             later = {item.key: deletions[item.key] for item in pruned if item.key in deletions}
@@ -118,7 +118,7 @@ class ComponentRun(ComponentPasses):
     def _mark_waiting(
         self, changes: list[ObjectChange], unready: Container[Key], children: Container[Key], after: Snapshot
     ) -> list[ObjectChange]:
-        needed = (item for item in self._first_inventory() if item.is_needed)
+        needed = (item for item in self._first_inventory if item.is_needed)
         stuck = [item for item in needed if item.key in unready or item.key in children]
         snapshot = after.with_live({**self._observed.unready_objects, **after.live})
         return mark_waiting_removals(changes, self._records, stuck, children, snapshot) if stuck else changes
@@ -157,19 +157,17 @@ class ComponentRun(ComponentPasses):
         for key, text in unready.items():
             planned.obstacles.append(Message(f"Would wait for {key}, which does not change: {text}"))
 
-    def _rollback_notes(self, planned: ComponentPlan) -> Iterator[str]:
+    def _rollback_notes(self, planned: ComponentPlan, outcome: Outcome) -> Iterator[str]:
         """Says what becomes of a rollback that is in effect. Its end can bring a bad version back."""
         before = dig(self._first, "status", "operation", "rollback")
         after = dig(self.raw, "status", "operation", "rollback")
+        is_rolled_back = outcome.reason in (Reason.ROLLING_BACK, Reason.ROLLED_BACK)
         if not before or self.is_deleted:
             return
         if not after:
             yield describe_end_of_rollback(before["to"], has_changes=bool(planned.changes))
-        elif after["to"] == before["to"] and planned.is_rendered and self._is_rolled_back():
+        elif after["to"] == before["to"] and planned.is_rendered and is_rolled_back:
             yield f"the rollback to revision {before['to']} holds, because the source still renders what was rejected"
-
-    def _is_rolled_back(self) -> bool:
-        return self.outcome is not None and self.outcome.reason in (Reason.ROLLING_BACK, Reason.ROLLED_BACK)
 
     def _may_fail_for_now(self) -> bool:
         """A template may fail on purpose until its lookup finds something."""
@@ -212,7 +210,7 @@ class ComponentRun(ComponentPasses):
     ) -> Iterator[ObjectChange]:
         """Yields the dropped objects that a finished operation has kept for good, or until a confirmation."""
         recorded = {item.key for item in outcome.changes.inventory or ()}
-        was_needed = {item.key for item in self._first_inventory() if item.is_needed}
+        was_needed = {item.key for item in self._first_inventory if item.is_needed}
         for item in (item for key, item in self._records.items() if key in remaining):
             if item.key not in recorded or (item.keptFor and item.key in was_needed):
                 yield orphan_change(item, *([f"is kept for {item.keptFor}"] if item.keptFor else []))
@@ -229,7 +227,7 @@ class ComponentRun(ComponentPasses):
     def _unchanged_manifests(self, rendered: RenderResult) -> dict[Key, Raw]:
         """Returns the manifests that the plan neither changes nor writes. A paused object changes without a write."""
         planned = self._items
-        stored = (item for item in self._first_inventory() if item.key in planned)
+        stored = (item for item in self._first_inventory if item.key in planned)
         same = {item.key for item in stored if planned[item.key].digest == item.digest}
         same -= {write.key for write in self.writes}
         namespace = self.raw["spec"].get("namespace") or self.name.namespace

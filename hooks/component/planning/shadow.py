@@ -15,7 +15,7 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, if_readable
 from hooks.component.engine.act.dry_run import has_removed_version, try_removing_reclaimed
 from hooks.component.engine.act.stored_versions import is_kind_empty, is_refused_for_stored_version
 from hooks.component.engine.decide.fields.exclusive_fields import find_displaced
@@ -180,10 +180,7 @@ class ShadowCluster:
     async def _before_adoption(self, resource: ApiResource, obj: Raw) -> Raw:
         """Returns the whole object, because the engine may have read only its metadata."""
         key = Key.of(obj)
-        try:
-            return await self.get(resource, key.namespace, key.name) or obj
-        except RequestFailed:
-            return obj
+        return await if_readable(self.get(resource, key.namespace, key.name)) or obj
 
     async def delete(self, resource: ApiResource, obj: Raw, orphan: bool = False) -> WriteResult | None:
         key = Key.of(obj)
@@ -209,9 +206,8 @@ class ShadowCluster:
 
     async def _served_version(self, resource: ApiResource) -> ApiResource | None:
         """Returns the kind in a version that the API server already has, if possible in this one."""
-        try:
-            served = await self.real.resources()
-        except RequestFailed:
+        served = await if_readable(self.real.resources())
+        if served is None:
             return resource
         group, version, kind = resource[:3]
         return resource if served.find(group, kind, version) else served.find(group, kind)
@@ -277,10 +273,7 @@ class ShadowCluster:
         return await try_removing_reclaimed(result, remaining, resource, self.real)
 
     async def _displaces(self, resource: ApiResource, obj: Raw) -> bool:
-        try:
-            stored = await self._get_real(resource, Key.of(obj))
-        except RequestFailed:
-            return False
+        stored = await if_readable(self._get_real(resource, Key.of(obj)))
         return bool(stored and find_displaced(obj, stored))
 
     async def _create_again(self, resource: ApiResource, obj: Raw, stored: Raw) -> WriteResult:

@@ -7,6 +7,7 @@ import pytest
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.component.engine.read.validation import read_dependents
+from hooks.component.model.faults import FaultError
 from hooks.component.model.names import ROLLBACK
 from tests.support.component.commands import Commands
 from tests.support.component.helm_releases import apply_as_helm
@@ -60,5 +61,5 @@ def test_a_version_does_not_count_as_removed_while_the_discovery_of_its_group_is
     (sent,) = read_dependents([manifest], stored, ApiResources([served]))
     assert sent.body["apiVersion"] == served.api_version
     unavailable_groups = frozenset({served.group})
-    fault = read_dependents([manifest], stored, ApiResources([served], unavailable_groups))
-    assert "API discovery is currently unavailable" in fault.text
+    with pytest.raises(FaultError, match="API discovery is currently unavailable"):
+        read_dependents([manifest], stored, ApiResources([served], unavailable_groups))

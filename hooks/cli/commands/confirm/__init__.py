@@ -17,7 +17,6 @@ from hooks.cli.commands.confirm.delay import may_ask_soon, wait_for_questions
 from hooks.cli.commands.confirm.output import print_answer, print_review, print_reviews_as_json, print_waiting
 from hooks.cli.commands.confirm.release import approve, has_gated_release, review_release
 from hooks.cli.commands.confirm.review import Answer, Change, Review, advised_consents, annotation_patch, review_object
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.objects.arguments import describe_scope, report_errors, run_with_objects
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.consents import is_waiting, waits_for_approval
@@ -30,6 +29,7 @@ from hooks.cli.output.formatting import print_message
 from hooks.common.advice import Subject
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import if_readable
 from hooks.component.model.names import APPROVE
 from hooks.component.model.remedies import PASS_WINDOW
 

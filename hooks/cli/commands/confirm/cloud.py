@@ -10,7 +10,6 @@ from hooks.aruba.model.remedies import USERS_ADVICE, advise_step
 from hooks.aruba.planning import ShadowObjects
 from hooks.aruba.planning.deletion import DeletionForecast, forecast_deletion
 from hooks.cli.commands.confirm.losses import Listed, Losses, describe_resource, list_billed
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.objects.views import ObjectView
@@ -18,6 +17,7 @@ from hooks.common.advice import Message
 from hooks.common.advice.remedies import advise_deleting_copies
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import if_readable
 from hooks.common.text import list_first
 
 _OTHER_NAMESPACES = "You cannot list the cloud objects of other Namespaces. Your answer does not cover their data."

@@ -12,7 +12,7 @@ from hooks.cli.commands.deploy.waiting import EXIT_FAILED, wait_for_component
 from hooks.cli.components.chart_notes import read_notes
 from hooks.cli.components.live_edits import LiveEditFinder, LiveEdits
 from hooks.cli.components.verdict import default_timeout
-from hooks.cli.connection.cluster import CRD_API, CommandClient, if_readable
+from hooks.cli.connection.cluster import CRD_API, CommandClient
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.objects.keys import advise_command
@@ -21,6 +21,7 @@ from hooks.cli.output.formatting import print_line, print_message, print_stderr
 from hooks.cli.remedies import EXPLAIN, RUN_TESTS
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import if_readable
 from hooks.common.text import list_first
 from hooks.component.model.keys import component_key
 from hooks.component.model.remedies import APPROVE_RELEASE, PASS_WINDOW

@@ -13,7 +13,7 @@ from hooks.cli.commands.doctor.aruba_settings import check_aruba_settings
 from hooks.cli.commands.doctor.expected import ExpectedManifests
 from hooks.cli.commands.doctor.installation import check_installation
 from hooks.cli.commands.doctor.kind_groups import check_kind_groups, find_enabled_kinds
-from hooks.cli.connection.cluster import ARUBA_API, CommandClient, if_readable
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient
 from hooks.cli.inspection.finding import Finding, not_checked, skip
 from hooks.cli.inspection.permissions import permissions_in
 from hooks.cli.inspection.settings_sources import SettingsSources
@@ -21,7 +21,7 @@ from hooks.cli.installation.operators import ARUBA
 from hooks.cli.installation.setup import InstallMethod
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, if_readable
 from hooks.manifests import metacontroller_rbac, webhooks_rbac
 
 

@@ -7,7 +7,7 @@ from hooks.cli.commands.doctor.access_policies import ExpectedPolicies, PolicySe
 from hooks.cli.commands.doctor.component_objects import check_components, check_sap_operator
 from hooks.cli.commands.doctor.expected import ExpectedManifests
 from hooks.cli.commands.doctor.installation import InstalledOperator, check_installation
-from hooks.cli.connection.cluster import CommandClient, if_readable, is_absent, meta, path_name
+from hooks.cli.connection.cluster import CommandClient, is_absent, meta, path_name
 from hooks.cli.inspection.component_settings import check_settings
 from hooks.cli.inspection.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.inspection.flux_access import check_flux_access
@@ -19,7 +19,7 @@ from hooks.cli.installation.setup import OperatorSetup, Step
 from hooks.cli.installation.setup.steps import as_list
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, if_readable
 from hooks.common.text import list_first
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.manifests import crds as current_crds

@@ -11,7 +11,7 @@ from hooks.cli.commands.doctor.crds import check_crds
 from hooks.cli.commands.doctor.expected import ExpectedManifests
 from hooks.cli.commands.doctor.rate_limits import KindLoad, check_limits
 from hooks.cli.commands.doctor.webhook_server import ServerReport, check_server
-from hooks.cli.connection.cluster import METACONTROLLER_API, CommandClient, if_readable
+from hooks.cli.connection.cluster import METACONTROLLER_API, CommandClient
 from hooks.cli.inspection.finding import Finding, Level, fail, not_checked, ok, skip, warn
 from hooks.cli.inspection.metacontroller import MetacontrollerReport, check_metacontroller
 from hooks.cli.inspection.permissions import Permission, check_permissions
@@ -24,7 +24,7 @@ from hooks.cli.installation.setup.steps import install, read_log
 from hooks.cli.installation.workloads import Workload, find_predecessors, list_workloads, survey_workloads
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, if_readable
 
 
 class InstalledOperator(NamedTuple):

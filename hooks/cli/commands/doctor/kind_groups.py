@@ -8,7 +8,7 @@ from hooks.aruba.model.groups import parse_groups
 from hooks.aruba.model.marks import SECRETS_ROLE
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.commands.doctor.installation import InstalledOperator
-from hooks.cli.connection.cluster import CommandClient, if_readable, meta
+from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
 from hooks.cli.inspection.settings_sources import read_sources
 from hooks.cli.installation.controllers import CONTROLLERS, is_kept_by_helm
@@ -17,7 +17,7 @@ from hooks.cli.installation.setup import OperatorSetup, find_setup
 from hooks.cli.installation.setup.detection import find_webhooks_workload
 from hooks.cli.installation.workloads import Workload, list_workloads
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 
 SECRET_ACCESS_OBJECTS = (
     ("ClusterRole", "rbac.authorization.k8s.io/v1/clusterroles", SECRETS_ROLE),

@@ -9,7 +9,7 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.cli.commands.doctor.readiness import check_readyz, fetch_url
-from hooks.cli.connection.cluster import CommandClient, if_readable
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.finding import Finding, Level, fail, not_checked, ok, read_for_check, skip, warn
 from hooks.cli.installation.setup import OperatorSetup
 from hooks.cli.installation.setup.steps import describe_pods, read_log
@@ -17,7 +17,7 @@ from hooks.cli.installation.webhooks import ServiceAddress, find_selected_worklo
 from hooks.cli.installation.workloads import Workload
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, if_readable
 from hooks.kube.responses import json_body
 
 

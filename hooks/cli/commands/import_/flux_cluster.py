@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.cli.connection.cluster import CommandClient, if_readable, is_absent, resource_path
+from hooks.cli.connection.cluster import CommandClient, is_absent, resource_path
 from hooks.cli.inspection.finding import Level
 from hooks.cli.inspection.flux_access import check_flux_access
 from hooks.cli.installation import operators
@@ -15,7 +15,7 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.component.importing.conversions import optional_references
 from hooks.component.importing.encryption import note_private_keys
 from hooks.component.importing.flux_setup import ALERT, IMAGE_AUTOMATION, RECEIVER, FluxSetup

@@ -9,14 +9,14 @@ from typing import NamedTuple
 from hooks.cli.commands.remove import remedies
 from hooks.cli.commands.remove.forecast import Forecast
 from hooks.cli.components.deployed import GIT_REPOSITORY, SOURCE_FIELDS, is_deployed, source_kind
-from hooks.cli.connection.cluster import CommandClient, if_readable, path_name, resource_path
+from hooks.cli.connection.cluster import CommandClient, path_name, resource_path
 from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.common.text import list_first
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.sources import flux, secret_files

@@ -13,7 +13,6 @@ from hooks.aruba.model.annotations import DELETE_POLICY, MODE, SUSPEND, UNDELETE
 from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.remedies import KEEP_RESOURCE
 from hooks.cli.commands.undelete import remedies
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.deleters import advise_cancellation, find_deleter, find_pruner, is_namespace_deleting
 from hooks.cli.objects.keys import is_component
@@ -22,6 +21,7 @@ from hooks.cli.objects.views import ObjectView, OwnerIndex
 from hooks.common.clock import Polling
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import if_readable
 
 HOLD_ANNOTATIONS = MappingProxyType({MODE: "observe", SUSPEND: "false"})
 SOURCE_GRACE = 10.0

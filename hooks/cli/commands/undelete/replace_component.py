@@ -5,7 +5,6 @@ from __future__ import annotations
 from hooks.cli.commands.undelete.component_secrets import hand_over_secrets, release_secrets
 from hooks.cli.commands.undelete.component_status import status_before_deletion
 from hooks.cli.commands.undelete.requests import write
-from hooks.cli.connection.cluster import if_readable
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.component_lookup import require_component
 from hooks.cli.objects.inventory import inventory_of, source_of
@@ -14,6 +13,7 @@ from hooks.cli.objects.views import ObjectView
 from hooks.cli.output.formatting import print_message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import if_readable
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.common.times import format_precise
 from hooks.component.model.names import APPROVE, SAP_OPERATOR_NAME, UNDELETE

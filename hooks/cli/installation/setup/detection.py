@@ -10,7 +10,7 @@ import zlib
 from base64 import b64decode
 from collections.abc import Collection, Iterable
 
-from hooks.cli.connection.cluster import CRD_API, METACONTROLLER_API, CommandClient, if_readable, is_absent, meta
+from hooks.cli.connection.cluster import CRD_API, METACONTROLLER_API, CommandClient, is_absent, meta
 from hooks.cli.connection.cluster_guard import SESSION_ANNOTATION
 from hooks.cli.installation.controllers import CONTROLLERS, has_lost_service, is_in_group
 from hooks.cli.installation.operators import CHARTS, INSTALL_LABELS, OperatorChart
@@ -19,7 +19,7 @@ from hooks.cli.installation.setup.steps import InstallMethod, OperatorSetup, Rel
 from hooks.cli.installation.workloads import Workload
 from hooks.common.advice import Applier, Tool
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE, HELM_RELEASE
 from hooks.component.model.names import OBJECT_NAME
 from hooks.kube.client import METADATA_LIST

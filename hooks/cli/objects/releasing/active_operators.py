@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.connection.cluster import CRD_API, CommandClient, if_readable, meta
+from hooks.cli.connection.cluster import CRD_API, CommandClient, meta
 from hooks.cli.connection.cluster_guard import SESSION_ANNOTATION
 from hooks.cli.installation.controllers import CONTROLLERS
 from hooks.cli.installation.operators import ARUBA
@@ -16,7 +16,7 @@ from hooks.cli.installation.webhooks import called_service, find_selected_worklo
 from hooks.cli.installation.workloads import Workload, find_predecessors, list_workloads
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.common.text import capitalize
 
 

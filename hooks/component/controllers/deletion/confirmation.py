@@ -1,7 +1,5 @@
 """Blocks the whole deletion of a Component that could lose data. Its application runs until a person decides."""
 
-from enum import Enum, auto
-
 from hooks.common.advice.subject import Applier
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
@@ -20,19 +18,6 @@ from hooks.component.model.messages import explain
 from hooks.component.model.policies import DeletePolicy
 
 
-class Question(Enum):
-    """Why the deletion asks."""
-
-    MAY_BE_ORPHANED = auto()
-    """The Component may have been deleted with `--cascade=orphan`."""
-    BY_POLICY = auto()
-    """The setting or the annotation `prune` is `confirm-deletion`."""
-    MAY_BE_PRUNED = auto()
-    """A tool has applied the Component or its terminating Namespace, and may only miss the manifest."""
-    HAS_TENANTS = auto()
-    """The Namespaces of the children may contain data that no Component has applied."""
-
-
 async def await_confirmation(
     propagation: Propagation, component: Component, rollout: Rollout, ports: Ports
 ) -> Outcome | None:
@@ -40,16 +25,17 @@ async def await_confirmation(
     if not can_lose_data(component) or is_deletion_confirmed(component):
         return None
     terminating = await read_terminating_namespace(component, ports)
-    question = _find_question(propagation, component, terminating)
-    if question is None:
+    # A terminating Namespace deletes the Lease, so its absence then means nothing.
+    may_be_orphaned = propagation is Propagation.UNKNOWN and not terminating
+    consent = Consent.NOTHING if may_be_orphaned else _find_consent(component, terminating)
+    if consent is None:
         return None
-    consent = _find_consent(question, component)
     data = await find_data(component, consent, rollout.client, rollout.kube)
     if terminating:
         data = [key for key in data if not _is_in_own_namespace(key, component)]
     effects = [f"delete {list_first(list(map(str, data)))} with the data"] if data else []
     cause = "it needs a confirmation, because it would"
-    if question is Question.MAY_BE_ORPHANED:
+    if may_be_orphaned:
         cause = (
             "the Lease of this Component is missing, so the operator cannot tell whether --cascade=orphan was used. "
             "The deletion would"
@@ -65,24 +51,19 @@ async def await_confirmation(
     return deletion_blocked(message)._replace(unconfirmed=(confirmation.token,))
 
 
-def _find_question(propagation: Propagation, component: Component, terminating: Raw | None) -> Question | None:
-    """A terminating Namespace deletes the Lease, so its absence then means nothing."""
-    if propagation is Propagation.UNKNOWN and not terminating:
-        return Question.MAY_BE_ORPHANED
+def _find_consent(component: Component, terminating: Raw | None) -> Consent | None:
+    """Returns the data that the deletion may destroy without a question, or None if it asks about nothing.
+
+    A tool that has applied the Component or its terminating Namespace may only miss the manifest. The Namespaces of
+    the children may contain data that no Component has applied.
+    """
     if component.confirms_deletion:
-        return Question.BY_POLICY
+        return Consent.NOTHING
     deleted = filter(None, (component.raw, terminating))
     may_be_pruned = any(Applier.of(obj["metadata"]).prunes_without_asking for obj in deleted)
     if may_be_pruned and not allows_deletion_of_data(component.raw, component.default_prune):
-        return Question.MAY_BE_PRUNED
-    return Question.HAS_TENANTS if has_tenants(component) else None
-
-
-def _find_consent(question: Question, component: Component) -> Consent:
-    if question is Question.HAS_TENANTS:
-        return Consent.APPLIED
-    accepts_consents = question is Question.MAY_BE_PRUNED and component.prune_policy is None
-    return Consent.IN_ADVANCE if accepts_consents else Consent.NOTHING
+        return Consent.IN_ADVANCE if component.prune_policy is None else Consent.NOTHING
+    return Consent.APPLIED if has_tenants(component) else None
 
 
 def _is_in_own_namespace(key: Key, component: Component) -> bool:

@@ -64,12 +64,8 @@ async def _validate_hooks(
     if isinstance(defaults, Fault):
         raise FaultError(defaults)
     resources = await rollout.client.resources(fresh=True)
-    hooks = read_hooks(
-        SplitManifests([], stored.parts.hooks),
-        (event,),
-        defaults._replace(namespace=stored.namespace, stored=True),
-        resources,
-    )
+    defaults = defaults._replace(namespace=stored.namespace, stored=True)
+    hooks = read_hooks(SplitManifests([], stored.parts.hooks), (event,), defaults, resources)
     return hooks.get(event, ())
 
 

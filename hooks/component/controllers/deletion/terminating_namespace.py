@@ -1,7 +1,7 @@
 """Finalizes a Component whose own Namespace is terminating, together with the permissions and Secrets in it."""
 
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import if_readable
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.observe.kinds import read_owner
 from hooks.component.model.component import Component
@@ -13,10 +13,7 @@ from hooks.component.model.owners import is_owned_by
 
 async def read_terminating_namespace(component: Component, ports: Ports) -> Raw | None:
     """Returns the Component's Namespace if it is known to be terminating."""
-    try:
-        namespace = await ports.kube.get_namespace(component.namespace)
-    except RequestFailed:
-        return None
+    namespace = await if_readable(ports.kube.get_namespace(component.namespace))
     return namespace if namespace and is_deleting(namespace) else None
 
 

@@ -1,12 +1,10 @@
 """Reads the Components that offer objects to this one, and wakes them after it has taken the objects."""
 
 from collections.abc import Iterable, Mapping
-from contextlib import suppress
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import RequestRefused
 from hooks.common.text import list_first
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
@@ -14,6 +12,7 @@ from hooks.component.engine.act.forecast import forecast_deletion
 from hooks.component.engine.decide.handover.offers import Giver, Offers, find_contested, find_offers, find_predecessor
 from hooks.component.engine.decide.handover.takers import can_hand_over
 from hooks.component.engine.decide.pruning.inventory_verdicts import Deletions
+from hooks.component.engine.observe.access import if_permitted
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
@@ -99,9 +98,7 @@ class OfferReader:
 
 async def read_predecessor(component: Component, rendered: Iterable[Key], ports: Ports) -> Component | None:
     """Returns the Component whose new name this one is."""
-    dropped = []
-    with suppress(RequestRefused):
-        dropped = await ports.client.list(COMPONENT, namespace=component.namespace, selector=DROPPED)
+    dropped = await if_permitted(ports.client.list(COMPONENT, namespace=component.namespace, selector=DROPPED)) or []
     return find_predecessor(rendered, (other for other in _readable(dropped) if other.name != component.name))
 
 

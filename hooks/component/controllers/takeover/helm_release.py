@@ -25,6 +25,7 @@ from hooks.common.parsing.documents import find_objects
 from hooks.common.times import parse_time
 from hooks.component.controllers.takeover.chart_comparison import is_same_chart, version_with_digest
 from hooks.component.engine.decide.fields.managed_fields import RELEASE_NAME
+from hooks.component.engine.observe.access import if_permitted
 from hooks.component.engine.observe.live import get_objects
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.manifest import Manifest, read_manifest
@@ -171,9 +172,7 @@ async def is_installed(dependents: Iterable[Dependent], name: str, owner: OwnerI
     candidates = [obj for obj in applied if own_delete_policy(obj.body) is None]
     running = {obj.key for obj in candidates if obj.key[:2] in WORKLOAD_KINDS and not obj.tracks_result}
     samples = sorted(candidates, key=lambda obj: obj.key not in running)[:SAMPLE_SIZE]
-    found = {}
-    with suppress(RequestRefused):
-        found = await get_objects(samples, client)
+    found = await if_permitted(get_objects(samples, client)) or {}
     present = [live for live in found.values() if not is_deleting(live) and HOOK not in annotations_of(live)]
     own_name = owner.text.partition("/")[2]  # after a restore, the objects have the ID of the old cluster
     own = {Key.of(obj) for obj in present if owner_of(obj).partition("/")[2] == own_name}

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Collection, Iterator, Mapping
-from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
@@ -17,6 +16,7 @@ from hooks.common.kube_types.results import RequestRefused
 from hooks.common.text import list_first, one_line
 from hooks.component.controllers.ports import PassContext
 from hooks.component.controllers.takeover.helm_release import HelmRelease, find_release, read_release_objects
+from hooks.component.engine.observe.access import ApiAccess, if_permitted
 from hooks.component.model.component import Component
 from hooks.component.model.flux import APPLIED_KINDS, HELM_RELEASE, KUSTOMIZATION, AppliedKind, FluxObject
 from hooks.component.model.policies import ComponentDeletePolicy
@@ -76,9 +76,7 @@ class ReplacedReader:
 
     async def _get(self, key: Key) -> Raw | None:
         client = self._ports.client if key.namespace == self._component.namespace else self._target.local_client
-        resources = await client.resources()
-        resource = resources.find(key.group, key.kind)
-        return resource and await client.get(resource, key.namespace, key.name)
+        return await ApiAccess(await client.resources(), client).get(key)
 
     async def _find_similar(self, kind: AppliedKind) -> list[FluxObject]:
         """Finds the replaced object if no label names it, as when all objects are rendered into another Namespace."""
@@ -90,10 +88,8 @@ class ReplacedReader:
         client = self._ports.client
         resources = await client.resources()
         resource = resources.find(kind.group, kind.kind)
-        listed = []
-        with suppress(RequestRefused):
-            listed = await client.list(resource, namespace=self._component.namespace) if resource else []
-        found = map(FluxObject, listed)
+        listed = resource and await if_permitted(client.list(resource, namespace=self._component.namespace))
+        found = map(FluxObject, listed or ())
         return [flux for flux in found if flux.inventory or flux.get("history", "status")]
 
     def _has_same_folder(self, flux: FluxObject) -> bool:

@@ -5,14 +5,13 @@ The server gives the same code and reason for most of these errors, so they are 
 
 import re
 from collections.abc import Iterator
-from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, if_readable
 from hooks.common.text import list_first, one_line
 from hooks.component.engine.act.dry_run import try_update
 from hooks.component.engine.act.replacement_advice import explain_replacement
@@ -190,13 +189,10 @@ class RefusalExplainer(NamedTuple):
     async def _explain_allocation(self, body: Raw, services: ApiResource) -> Message:
         """Names the Service that has a node port or an address which the manifest asks for."""
         key, wanted = Key.of(body), set(_allocations(body))
-        found = []
-        with suppress(RequestFailed):
-            try:
-                found = await self.client.list(services)
-            except RequestFailed:  # a ServiceAccount may see only its Namespace
-                found = await self.client.list(services, namespace=key.namespace)
-        for other in found:
+        found = await if_readable(self.client.list(services))
+        if found is None:  # a ServiceAccount may see only its Namespace
+            found = await if_readable(self.client.list(services, namespace=key.namespace))
+        for other in found or ():
             if Key.of(other) != key and (shared := sorted(wanted.intersection(_allocations(other)))):
                 text = f"{Key.of(other)} already uses {' and '.join(shared)}"
                 if not is_owned_by(other, self.owner):

@@ -8,7 +8,7 @@ import re
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import if_readable
 from hooks.common.text import one_line
 from hooks.component.model.kinds import DEPLOYMENT, JOB
 from hooks.component.model.pods import blocks_workload, event_time, find_problem, without_output
@@ -38,26 +38,16 @@ async def _list_pods(workload: Raw, client: ClusterClient) -> list[Raw]:
     labels = dig(workload, "spec", "selector", "matchLabels")
     if not labels:
         return []
-    try:
-        pods = await client.list(
-            _PODS,
-            namespace=Key.of(workload).namespace,
-            selector=",".join(f"{name}={value}" for name, value in labels.items()),
-            summary=without_output,
-            limit=MAX_PODS,
-        )
-    except RequestFailed:
-        return []
-    return [pod for pod in pods if _belongs_to(pod, workload)]
+    namespace = Key.of(workload).namespace
+    selector = ",".join(f"{name}={value}" for name, value in labels.items())
+    listing = client.list(_PODS, namespace=namespace, selector=selector, summary=without_output, limit=MAX_PODS)
+    return [pod for pod in await if_readable(listing) or () if _belongs_to(pod, workload)]
 
 
 async def _last_warning(pod: Raw, pattern: str, client: ClusterClient) -> str:
     uid, namespace = pod["metadata"]["uid"], pod["metadata"]["namespace"]
-    try:
-        events = await client.list(_EVENTS, namespace=namespace, fields={"involvedObject.uid": uid})
-    except RequestFailed:
-        return ""
-    for event in sorted(events, key=event_time, reverse=True):
+    events = await if_readable(client.list(_EVENTS, namespace=namespace, fields={"involvedObject.uid": uid}))
+    for event in sorted(events or (), key=event_time, reverse=True):
         is_warning = dig(event, "involvedObject", "uid") == uid and event.get("type") == "Warning"
         if is_warning and re.search(pattern, str(event.get("message"))):
             return str(event.get("message"))

@@ -1,7 +1,6 @@
 """Reads the objects outside the inventory on which a plan depends. Each is read only when a plan needs it."""
 
 from collections.abc import Collection, Container, Iterable, Mapping
-from contextlib import suppress
 from datetime import timedelta
 from functools import partial
 
@@ -21,7 +20,7 @@ from hooks.component.engine.decide.pruning.keep_or_delete import Verdict
 from hooks.component.engine.decide.rollback.irreversible import RollbackManifests, adapt_to_rollback, find_missing
 from hooks.component.engine.decide.steps import Plan, RelatedState, Snapshot, WriteAction
 from hooks.component.engine.decide.volumes.volume_growth import VolumeGrowth, needs_growth_check
-from hooks.component.engine.observe.access import ApiAccess
+from hooks.component.engine.observe.access import ApiAccess, if_permitted
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.leaving_parents import find_leaving_with_parent
 from hooks.component.engine.observe.relations import Relatives
@@ -222,12 +221,9 @@ class RelatedReader:
         """Returns None if the Component may not list the objects."""
         query = kind, namespace, selector, metadata_only
         if query not in self._lists and (resource := self._access.resources.find(*kind)):
-            found = None
-            with suppress(RequestRefused):
-                found = await self._access.client.list(
-                    resource, namespace=namespace, selector=selector, metadata_only=metadata_only
-                )
-            self._lists[query] = found
+            client = self._access.client
+            listing = client.list(resource, namespace=namespace, selector=selector, metadata_only=metadata_only)
+            self._lists[query] = await if_permitted(listing)
         return self._lists.get(query)
 
 

@@ -31,11 +31,11 @@ _APPLY_PRIORITY = {
     **dict.fromkeys((CRD, *_CLASS_KINDS, *_BEFORE_PODS, *_ROLE_KINDS), -3),
     **dict.fromkeys((("", "ConfigMap"), ("", "Secret"), *BINDING_KINDS), -2),
     **dict.fromkeys((("", "PersistentVolume"), ("", "PersistentVolumeClaim"), ("", "Service")), -1),
-    **dict.fromkeys((_VALIDATING, _MUTATING), 1),
+    **dict.fromkeys(WEBHOOK_KINDS, 1),
 }
 _DELETE_PRIORITY = {
     **dict.fromkeys((CRD, API_SERVICE), -1),
-    **dict.fromkeys((_VALIDATING, _MUTATING), 1),
+    **dict.fromkeys(WEBHOOK_KINDS, 1),
     **dict.fromkeys((("", "Service"), ("", "ConfigMap"), ("", "Secret")), 2),
     **dict.fromkeys((("", "ServiceAccount"), *_ROLE_KINDS, *BINDING_KINDS), 2),
     NAMESPACE: 3,

@@ -1,12 +1,15 @@
 """`ApiAccess`, with which the engine reads objects of any kind."""
 
-from typing import NamedTuple
+from collections.abc import Awaitable
+from typing import NamedTuple, TypeVar
 
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
 from hooks.kube.interface import ClusterClient
+
+T = TypeVar("T")
 
 
 class ApiAccess(NamedTuple):
@@ -26,3 +29,11 @@ class ApiAccess(NamedTuple):
         if is_down and self.resources.find(key.group, key.kind) is None:
             raise RequestFailed(KubeFailure("its API group is down"))
         return await self.get(key)
+
+
+async def if_permitted(read: Awaitable[T]) -> T | None:
+    """Returns None if the API server refuses the read. Unlike `if_readable`, it raises a temporary failure."""
+    try:
+        return await read
+    except RequestRefused:
+        return None

@@ -6,14 +6,12 @@ with it.
 """
 
 from collections.abc import Mapping
-from contextlib import suppress
 
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import RequestRefused
-from hooks.component.engine.observe.access import ApiAccess
+from hooks.component.engine.observe.access import ApiAccess, if_permitted
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.component import Component
 from hooks.component.model.descriptions import Kinds, default_kinds
@@ -28,9 +26,7 @@ _COMMON_DOMAINS = (SAP_OPERATOR_NAME, "kubernetes.io", "k8s.io", "helm.sh")
 
 async def read_kinds(resources: ApiResources, client: ClusterClient, fresh: bool = False) -> Kinds:
     """Without the permission to list CRDs, only the default descriptions apply."""
-    found = {}
-    with suppress(RequestRefused):
-        found = await client.crd_annotations(KIND_DESCRIPTION, fresh)
+    found = await if_permitted(client.crd_annotations(KIND_DESCRIPTION, fresh))
     if not found:
         return default_kinds()
     names = {f"{resource.plural}.{resource.group}": (resource.group, resource.kind) for resource in resources}

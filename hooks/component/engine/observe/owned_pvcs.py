@@ -8,6 +8,7 @@ from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.kube_types.results import RequestRefused
+from hooks.component.engine.observe.access import if_permitted
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.model.descriptions import Kinds, default_kinds, may_hold_data
@@ -63,10 +64,7 @@ class PvcFinder:
 
     async def _list(self, resource: ApiResource, namespace: str, metadata_only: bool = False) -> list[Raw] | None:
         """Returns None if the kind may not be listed."""
-        try:
-            return await self.client.list(resource, namespace=namespace, metadata_only=metadata_only)
-        except RequestRefused:
-            return None
+        return await if_permitted(self.client.list(resource, namespace=namespace, metadata_only=metadata_only))
 
     async def _find_owned(self, live: Raw) -> OwnedPvcs:
         key, resource = Key.of(live), self.resources.find(*PVC)

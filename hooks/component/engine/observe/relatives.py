@@ -11,7 +11,7 @@ from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
-from hooks.component.engine.observe.access import ApiAccess
+from hooks.component.engine.observe.access import ApiAccess, if_permitted
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.ownership import other_owner
 from hooks.component.engine.observe.relations import Relations, Relatives
@@ -43,10 +43,7 @@ async def read_relatives(candidates: Mapping[Key, Raw], kinds: Kinds, access: Ap
     namespaces = sorted({key.namespace for key in keys} - {""})
 
     async def get_namespace(name: str) -> Raw | None:
-        try:
-            return await access.client.as_itself().get(NAMESPACES, "", name)
-        except RequestRefused:
-            return None
+        return await if_permitted(access.client.as_itself().get(NAMESPACES, "", name))
 
     listed = await list_kinds(wanted, namespaces, access)
     found = await run_concurrently(map(get_namespace, namespaces))

@@ -30,11 +30,7 @@ def with_argo_order(dependents: Sequence[Dependent]) -> tuple[Dependent, ...]:
 
 def find_ignored_order(dependents: Iterable[Dependent]) -> list[Key]:
     """Returns the objects that Argo CD would apply at another time than a Component without `spec.argoOrder`."""
-    return [obj.key for obj in dependents if _argo_wave(obj) and not _has_own_order(obj)]
-
-
-def _has_own_order(dependent: Dependent) -> bool:
-    return APPLY_ORDER in annotations_of(dependent.body)
+    return [obj.key for obj in dependents if _argo_wave(obj) and APPLY_ORDER not in annotations_of(obj.body)]
 
 
 def _in_argo_waves(dependent: Dependent) -> Dependent:

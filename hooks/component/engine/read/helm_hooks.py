@@ -13,7 +13,6 @@ from hooks.component.engine.read.validation import DependentDefaults, read_depen
 from hooks.component.model import names
 from hooks.component.model.annotations import AnnotationReader
 from hooks.component.model.digest import digest
-from hooks.component.model.faults import Fault, FaultError
 from hooks.component.model.helm import DELETE_EVENTS, TEST, TEST_EVENTS, annotation_values, annotations_of
 from hooks.component.model.kinds import CRD, RUN_KINDS
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
@@ -81,8 +80,6 @@ def read_hooks(
         if not unique:
             continue
         validated = read_dependents(list(unique.values()), defaults, resources, [*parts.objects, *parts.hooks])
-        if isinstance(validated, Fault):
-            raise FaultError(validated)
         by_event[event] = tuple(sorted(map(_as_hook, validated), key=_sort_key))
     return by_event
 
@@ -92,12 +89,8 @@ def read_objects(
 ) -> tuple[Dependent, ...]:
     """Validates the regular objects. A skipped CRD is treated as moved, so that it is kept if it exists."""
     valid = read_dependents(parts.objects, defaults, resources, parts.hooks)
-    if isinstance(valid, Fault):
-        raise FaultError(valid)
     if defaults.argo_order:
         valid = with_argo_order(valid)
-    if not crds:
-        return valid
     crd_keys = {Key(*CRD, "", name) for name in crds}
     return tuple(_as_chart_crd(obj, skip_crds) if obj.key in crd_keys else obj for obj in valid)
 

@@ -20,7 +20,7 @@ from hooks.component.model.advisor import Advisor
 from hooks.component.model.annotations import AnnotationReader, own_delete_policy, read_interval
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.digest import object_digest
-from hooks.component.model.faults import Fault, format_value, invalid
+from hooks.component.model.faults import Fault, FaultError, format_value, invalid
 from hooks.component.model.gitops_annotations import is_create_only
 from hooks.component.model.helm import annotation_values, annotations_of
 from hooks.component.model.ignore_rules import fields_left_to_cluster, pointers_for
@@ -107,14 +107,14 @@ def read_defaults(
 
 def read_dependents(
     objects: Sequence[Raw], defaults: DependentDefaults, resources: ApiResources, others: Sequence[Raw] = ()
-) -> tuple[Dependent, ...] | Fault:
-    """Returns the dependents in the order of the manifests, or all faults. The objects can be any JSON.
+) -> tuple[Dependent, ...]:
+    """Returns the dependents in the order of the manifests, or raises all faults. The objects can be any JSON.
 
     `others` are applied apart from them, and may define their kinds.
     """
     if len(objects) > MAX_OBJECTS:
         message = f"the manifests have {len(objects)} objects: use several Components with at most {MAX_OBJECTS} each"
-        return invalid(message)
+        raise FaultError(invalid(message))
     manifests, faults = _read_manifests(objects)
     defining, _ = _read_manifests([obj for obj in others if obj.get("kind") in (CRD[1], API_SERVICE[1])])
     definitions = [definition for _, definition in (*defining, *manifests) if definition]
@@ -139,7 +139,7 @@ def read_dependents(
     missing = [_describe_unknown(kind, users) for kind, users in unknown.items() if not kind.retry]
     problems = [*missing, *faults, *_duplicate_faults(dependents), *_order_faults(valid, defaults.advisor)]
     if problems or unknown:
-        return invalid(*(problems or starmap(_describe_unknown, unknown.items())))
+        raise FaultError(invalid(*(problems or starmap(_describe_unknown, unknown.items()))))
     return tuple(dependents)
 
 

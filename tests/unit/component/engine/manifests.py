@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
+
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.validation import DependentDefaults, read_defaults, read_dependents
-from hooks.component.model.faults import Fault
+from hooks.component.model.faults import Fault, FaultError
 from hooks.component.model.names import DIGEST, OWNER_ID, PREFIX
 from hooks.component.model.owners import OwnerId
 from hooks.component.model.spec import ComponentSpec
@@ -68,16 +70,14 @@ def component_defaults(**spec: Any) -> DependentDefaults:
 
 def valid_dependents(*objects: Any, cluster: ApiResources = SERVED_KINDS, **spec: Any) -> tuple[Dependent, ...]:
     """Returns the dependents of valid manifests."""
-    found = read_dependents(objects, component_defaults(**spec), cluster)
-    assert not isinstance(found, Fault), found.text
-    return found
+    return read_dependents(objects, component_defaults(**spec), cluster)
 
 
 def validation_fault(*objects: Any, cluster: ApiResources = SERVED_KINDS, **spec: Any) -> Fault:
     """Returns the faults of invalid manifests."""
-    found = read_dependents(objects, component_defaults(**spec), cluster)
-    assert isinstance(found, Fault), found
-    return found
+    with pytest.raises(FaultError) as raised:
+        valid_dependents(*objects, cluster=cluster, **spec)
+    return raised.value.fault
 
 
 def inventory_entry(dependent: Dependent) -> Item:

@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from hooks.component.engine.read.validation import check_pruning, read_dependents
-from hooks.component.model.faults import Fault  # an error that is shown in the status of a Component
+from hooks.component.model.faults import FaultError
 from hooks.component.model.names import PREFIX
 from tests.unit.component.engine.manifests import (
     SERVED_KINDS,  # the API resources that the cluster serves
@@ -80,7 +80,7 @@ def test_invalid_names(name):
 
 def test_unusual_names_that_kubernetes_accepts():
     role = manifest("ClusterRole", "system:a b_C", "rbac.authorization.k8s.io/v1")
-    assert not isinstance(read_dependents([role], component_defaults(), SERVED_KINDS), Fault)
+    assert read_dependents([role], component_defaults(), SERVED_KINDS)
 
 
 @pytest.mark.parametrize("namespace", ["A", "a.b", "-a", "a/b", "a" * 64, [], False])
@@ -162,23 +162,25 @@ def with_value(rendered, path, value):
     return root[0]
 
 
-def assert_read_without_exception(objects):
+def assert_read_or_refused(objects):
     before = repr(objects)
-    found = read_dependents(objects, component_defaults(), SERVED_KINDS)
+    found, text = (), ""
+    try:
+        found = read_dependents(objects, component_defaults(), SERVED_KINDS)
+    except FaultError as error:
+        text = error.fault.text
+    assert text.isprintable()
+    check_pruning([], found)  # must not raise either
     assert repr(objects) == before
-    if isinstance(found, Fault):
-        assert found.text.isprintable()
-    else:
-        check_pruning([], found)  # must not raise either
 
 
 def test_wrong_values_in_any_field_give_dependents_or_faults():
     for rendered in OBJECTS:
         for path in FIELD_PATHS:
             for value in ODD_VALUES:
-                assert_read_without_exception([with_value(rendered, path, value)])
+                assert_read_or_refused([with_value(rendered, path, value)])
 
 
 @given(st.lists(st.tuples(st.sampled_from(OBJECTS), st.sampled_from(FIELD_PATHS), JSON), min_size=1, max_size=3))
 def test_any_json_gives_dependents_or_faults(changes):
-    assert_read_without_exception([with_value(*change) for change in changes])
+    assert_read_or_refused([with_value(*change) for change in changes])

@@ -66,8 +66,6 @@ def note_reported_failures(plan: Plan, snapshot: Snapshot) -> Plan:
             failures.append(ReportedFailure(object_wait(item.key, f"{item.key} {state}: {cause}", cause), may_recover))
             readiness = Readiness.IN_PROGRESS if may_recover else Readiness.FAILED
             records[item.key] = item.model_copy(update={"status": readiness})
-    if not failures:
-        return plan
     inventory = tuple(records.get(item.key, item) for item in plan.inventory)
     return plan._replace(inventory=inventory, reported_failures=tuple(failures))
 

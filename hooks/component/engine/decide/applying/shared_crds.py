@@ -7,7 +7,7 @@ then does not delete the CRD, but hands it over to one of these users.
 """
 
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.decide.fields.managed_fields import HELM_MANAGERS
+from hooks.component.engine.decide.fields.managed_fields import HELM_MANAGERS, entries_with
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import DIGEST, OWNER_ID, SAP_OPERATOR_NAME, SHARED_WITH_PREFIX
@@ -45,9 +45,7 @@ def is_replaced_by_other_installer(live: Raw) -> bool:
 
 
 def _managers_of_versions(live: Raw) -> dict[str, Raw]:
-    entries = live["metadata"].get("managedFields") or ()
-    with_versions = (entry for entry in entries if dig(entry, "fieldsV1", "f:spec", "f:versions") is not None)
-    return {str(entry.get("manager")): entry["fieldsV1"] for entry in with_versions}
+    return {str(entry.get("manager")): entry["fieldsV1"] for entry in entries_with(live, "spec", "versions")}
 
 
 def may_differ(dependent: Dependent, live: Raw) -> bool:
@@ -70,13 +68,11 @@ def leave_patch(owner: OwnerId) -> Raw:
 def handover_patch(live: Raw) -> Raw:
     """Returns the patch that makes a user the owner. It removes digest and finalizer, so that the new owner applies."""
     name, text = min(user_annotations(live).items())
+    finalizers = [entry for entry in live["metadata"].get("finalizers") or () if entry != SAP_OPERATOR_NAME]
     return {
         "labels": {OWNER_ID: name.removeprefix(SHARED_WITH_PREFIX)},
         "annotations": {OWNER_ID: text, name: None, DIGEST: None},
-        "finalizers": [
-            finalizer for finalizer in live["metadata"].get("finalizers") or () if finalizer != SAP_OPERATOR_NAME
-        ]
-        or None,
+        "finalizers": finalizers or None,
     }
 
 

@@ -12,6 +12,7 @@ from itertools import groupby
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
+from hooks.common.kube_types.objects import is_deleting
 from hooks.common.text import list_first
 from hooks.component.engine.decide.applying.failed_objects import note_earlier_failures, note_reported_failures
 from hooks.component.engine.decide.applying.jobs import has_run
@@ -21,7 +22,7 @@ from hooks.component.engine.decide.applying.object_steps import ObjectPlanner
 from hooks.component.engine.decide.applying.past_readiness import awaits_write, has_older_fault
 from hooks.component.engine.decide.applying.records import update_records, without_rollback_marks
 from hooks.component.engine.decide.applying.shared_crds import uses_shared_crd
-from hooks.component.engine.decide.handover.offers import POLL_DELAY, find_takeable
+from hooks.component.engine.decide.handover.offers import POLL_DELAY
 from hooks.component.engine.decide.order import WaveStage, apply_key, is_within_waves
 from hooks.component.engine.decide.other_components.children import label_children
 from hooks.component.engine.decide.pruning.admission_rules import prune_admission_rules
@@ -102,10 +103,14 @@ def _await_offers(inventory: Sequence[Item], snapshot: Snapshot) -> Plan | None:
 
 
 def _take_offered(records: Mapping[Key, Item], snapshot: Snapshot) -> Iterator[Step]:
-    """Yields the steps that make this Component the owner of the offered objects, whatever their wave."""
-    for live in find_takeable(snapshot.offers.givers, snapshot.live, snapshot.offers):
-        item = records[Key.of(live)]
-        yield Step(WriteAction.PATCH_METADATA, item, live=live, metadata_patch=snapshot.owner.metadata)
+    """Yields the steps that make this Component the owner of the offered objects, whatever their wave.
+
+    An object that is being deleted is created again instead.
+    """
+    for key in snapshot.offers.givers:
+        live = snapshot.live.get(key)
+        if live and snapshot.offers.allows(live) and not is_deleting(live):
+            yield Step(WriteAction.PATCH_METADATA, records[key], live=live, metadata_patch=snapshot.owner.metadata)
 
 
 def _find_faults(new: Sequence[Dependent], snapshot: Snapshot) -> tuple[Message, ...]:

@@ -5,7 +5,7 @@ shows it. What controllers fill in is no edit. No result has the value of a fiel
 """
 
 import json
-from collections.abc import Container, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from datetime import datetime
 from enum import StrEnum
 from typing import Any, NamedTuple
@@ -30,7 +30,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.annotations import applied_digest
 from hooks.component.model.ignore_rules import Pointer
 from hooks.component.model.names import CONFIG_DIGESTS, DIGEST, RESTARTED_FOR, SAP_OPERATOR_NAME
-from hooks.component.model.workloads import POD_ANNOTATIONS
+from hooks.component.model.workloads import POD_ANNOTATIONS, with_value
 
 _EXEMPT_MANAGERS = frozenset(
     (SAP_OPERATOR_NAME, PROTECTION_MANAGER, PRE_TAKEOVER_MANAGER, ROLLOUT_MANAGER, "aruba-hooks", "kubectl-aruba")
@@ -139,16 +139,9 @@ def describe_edits(edits: Iterable[FieldEdit]) -> str:
 def _without_restart_marks(manifest: Raw) -> Raw:
     """The operator changes these annotations without a new manifest, so they say nothing about the last write."""
     for path in (("metadata", "annotations"), POD_ANNOTATIONS):
-        manifest = _without_keys(manifest, path, (CONFIG_DIGESTS, RESTARTED_FOR))
+        for name in (CONFIG_DIGESTS, RESTARTED_FOR):
+            manifest = with_value(manifest, (*path, name), None)
     return manifest
-
-
-def _without_keys(value: Any, path: Sequence[str], keys: Container[str]) -> Any:
-    if not isinstance(value, dict) or (path and path[0] not in value):
-        return value
-    if not path:
-        return {name: member for name, member in value.items() if name not in keys}
-    return value | {path[0]: _without_keys(value[path[0]], path[1:], keys)}
 
 
 def _is_restore(entry: Raw) -> bool:

@@ -139,11 +139,6 @@ def _is_of_other_tool(entry: Raw, live: Raw) -> bool:
     return manager in HELM_MANAGERS and RELEASE_NAME in (meta.get("annotations") or {})
 
 
-def _managers_of_replicas(live: Raw) -> set[str]:
-    entries = live["metadata"].get("managedFields") or ()
-    return {str(entry.get("manager")) for entry in entries if "f:replicas" in _fields_at(entry, "spec")}
-
-
 def foreign_metadata(
     live: Raw, part: str, instructions: tuple[str, ...], manifest: Raw | None = None
 ) -> dict[str, str]:
@@ -155,7 +150,7 @@ def foreign_metadata(
     for name, value in values.items():
         protects = is_protection(part, name, value)
         if protects or name.startswith(instructions):
-            managers = {entry.get("manager") for entry in _entries_with(live, part, name)}
+            managers = {entry.get("manager") for entry in entries_with(live, "metadata", part, name)}
             tools = {FLUX_MANAGER, *ARGO_MANAGERS} if protects else set()
             if not protects and manifest and name in manifest["metadata"][part]:
                 tools = set(TOOL_MANAGERS)
@@ -175,9 +170,8 @@ def is_controller(entry: Raw) -> bool:
 def has_manual_instructions(live: Raw, instructions: tuple[str, ...]) -> bool:
     """Says whether a person has given the object an instruction, which a new object would lack."""
     names = ((part, name) for part in _PARTS for name in live["metadata"].get(part) or ())
-    entries = (
-        entry for part, name in names if name.startswith(instructions) for entry in _entries_with(live, part, name)
-    )
+    given = ((part, name) for part, name in names if name.startswith(instructions))
+    entries = (entry for part, name in given for entry in entries_with(live, "metadata", part, name))
     return any(entry.get("manager") != SAP_OPERATOR_NAME and not is_controller(entry) for entry in entries)
 
 
@@ -191,9 +185,11 @@ def own_metadata(live: Raw, part: str) -> set[str]:
     return {step.removeprefix("f:") for entry in entries for step in _fields_at(entry, "metadata", part)}
 
 
-def _entries_with(live: Raw, part: str, name: str) -> list[Raw]:
+def entries_with(live: Raw, *path: str) -> list[Raw]:
+    """Returns the entries of the managers that own this field."""
+    steps = [f"f:{name}" for name in path]
     entries = live["metadata"].get("managedFields") or ()
-    return [entry for entry in entries if f"f:{name}" in _fields_at(entry, "metadata", part)]
+    return [entry for entry in entries if dig(entry, "fieldsV1", *steps) is not None]
 
 
 def is_protection(part: str, name: str, value: str) -> bool:
@@ -264,7 +260,7 @@ def _preserve_scale_and_restart(entries: list[Raw], live: Raw) -> list[Raw]:
 
     renamed = [entry | {"manager": PRE_TAKEOVER_MANAGER} if is_preserved(entry) else entry for entry in entries]
     spec = live.get("spec")
-    if isinstance(spec, dict) and spec.get("replicas") == 0 and not _managers_of_replicas(live):
+    if isinstance(spec, dict) and spec.get("replicas") == 0 and not entries_with(live, "spec", "replicas"):
         # Scaling to zero leaves the field without a manager.
         scale = {"manager": PRE_TAKEOVER_MANAGER, "operation": "Update", "subresource": "scale"}
         renamed.append(entries[0] | scale | {"fieldsV1": {"f:spec": {"f:replicas": {}}}})

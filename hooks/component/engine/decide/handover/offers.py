@@ -11,14 +11,14 @@ Either Component may be unable to update its inventory, for example because it w
 `status.pendingChange` what it would add and drop.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 from itertools import pairwise
 from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, is_deleting
+from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.applying.shared_crds import uses_shared_crd
 from hooks.component.engine.decide.handover.progress import guards_data, is_dropped, pending_change
 from hooks.component.engine.decide.other_components.parents import are_related, has_read
@@ -160,14 +160,6 @@ def _looks_renamed(old: Component, new: Component) -> bool:
     old_parent, new_parent = (owner_of(component.raw) for component in (old, new))
     has_same_parent = has_owner(old.raw) and old_parent == new_parent
     return has_same_parent or qualified_source(old.raw) == qualified_source(new.raw)
-
-
-def find_takeable(keys: Iterable[Key], live: Mapping[Key, Raw], offers: Offers) -> Iterator[Raw]:
-    """Yields the objects that still need the taker's owner label. One that is being deleted is created again."""
-    for key in keys:
-        obj = live.get(key)
-        if obj and offers.allows(obj) and not is_deleting(obj):
-            yield obj
 
 
 def find_predecessor(keys: Iterable[Key], dropped: Iterable[Component]) -> Component | None:

@@ -36,7 +36,7 @@ from hooks.component.model.ignore_rules import Pointer
 from hooks.component.model.kinds import CRD, SECRET, is_custom
 from hooks.component.model.messages import about
 from hooks.component.model.status import Item, Readiness
-from hooks.component.model.workloads import value_at
+from hooks.component.model.workloads import value_at, with_value
 
 _AT_ONCE = timedelta(seconds=1)
 READ_WHOLE = (CRD, SECRET)
@@ -112,11 +112,11 @@ def keep_irreversible(
         if wanted != current and _is_refused(field, dependent, live, description, now):
             actual = wanted if field.ifFailed == RESTORE else value_at(live, *str(field.ifFailed).split("."))
             if actual != current and (actual is not None or field.ifFailed == RESTORE):
-                dependent = dependent._replace(body=_with_value(dependent.body, pointer, actual))
+                dependent = dependent._replace(body=with_value(dependent.body, pointer, actual))
                 dependent = dependent._replace(reapply_interval=_AT_ONCE)  # it may have failed after our last write
                 continue
         if current is None and not field.grows and "*" not in pointer:
-            dependent = dependent._replace(body=_with_value(dependent.body, pointer, None))
+            dependent = dependent._replace(body=with_value(dependent.body, pointer, None))
         dependent = dependent._replace(ignored=(*dependent.ignored, pointer))
     return dependent
 
@@ -149,7 +149,7 @@ def _keep_instructions(dependent: Dependent, live: Raw, kinds: Kinds) -> Depende
         for name in sorted({*wanted, *(current.keys() & own_metadata(live, part))}):
             is_instruction = name.startswith(kinds.instructions) and not protects(part, name, wanted.get(name))
             if is_instruction and name not in current:
-                body = _with_value(body, ("metadata", part, name), None)
+                body = with_value(body, ("metadata", part, name), None)
             elif is_instruction or protects(part, name, current.get(name)):
                 ignored.append(("metadata", part, name))
     return dependent._replace(body=body, ignored=tuple(ignored))
@@ -278,7 +278,7 @@ def _without_stale_rename(dependent: Dependent, live: Mapping[Key, Raw], kinds: 
     rename, old = kinds[dependent.key[:2]].rename, former_key(dependent.key, dependent.body, kinds)
     if rename is None or old is None or old in live:
         return dependent
-    return dependent._replace(body=_with_value(dependent.body, ("metadata", "annotations", rename.source), None))
+    return dependent._replace(body=with_value(dependent.body, ("metadata", "annotations", rename.source), None))
 
 
 def _map_value(value: Any, pointer: Pointer, change: Callable[[Any], Any]) -> Any:
@@ -289,14 +289,3 @@ def _map_value(value: Any, pointer: Pointer, change: Callable[[Any], Any]) -> An
     if isinstance(value, dict) and pointer[0] in value:
         return value | {pointer[0]: _map_value(value[pointer[0]], pointer[1:], change)}
     return value
-
-
-def _with_value(obj: Raw, pointer: Pointer, value: Any) -> Raw:
-    """Returns a copy with this value. None removes the field."""
-    step, rest = pointer[0], pointer[1:]
-    if not rest:
-        return {name: old for name, old in obj.items() if name != step} if value is None else obj | {step: value}
-    inner = obj.get(step)
-    if not isinstance(inner, dict) and value is None:
-        return obj
-    return obj | {step: _with_value(inner if isinstance(inner, dict) else {}, rest, value)}
