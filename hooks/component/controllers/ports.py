@@ -62,7 +62,7 @@ class Ports(NamedTuple):
     revisions: RevisionSecrets
     health: HealthChecker
     absent_cache: LRUCache[str, set[Key]]
-    """`Rollout.absent` of each Component, by its UID."""
+    """`Rollout.absent_cache` of each Component, by its UID."""
     lookup_cache: LRUCache[tuple[str, str], LookupResults]
     """What the last render has looked up, by its key in the render cache and the server of its cluster."""
     wrap_readiness: Callable[[ReadinessCheck], ReadinessCheck] = lambda assess: assess

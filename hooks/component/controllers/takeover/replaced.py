@@ -88,7 +88,7 @@ class ReplacedReader:
         client = self._ports.client
         resources = await client.resources()
         resource = resources.find(kind.group, kind.kind)
-        listed = resource and await if_permitted(client.list(resource, namespace=self._component.namespace))
+        listed = await if_permitted(client.list(resource, namespace=self._component.namespace)) if resource else None
         found = map(FluxObject, listed or ())
         return [flux for flux in found if flux.inventory or flux.get("history", "status")]
 

@@ -1,1 +1,1 @@
-"""Decides how a Component waits for other Components, and what it tells them. Start with `dependencies`."""
+"""Decides how a Component waits for other Components, and what it tells them."""
