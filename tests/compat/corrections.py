@@ -24,6 +24,8 @@ CORRECTIONS: dict[str, list[str]] = {
         "annotations: lost 'arubacloud.com/allow-references-from'",
         "annotations: lost 'arubacloud.com/tenants'",
         "annotations: lost 'component-operator.cs.sap.com/allow-references-from'",
+        # Only `deploy` used this label, to tell its own default history from one that a user had chosen.
+        "annotations: lost 'component-operator.cs.sap.com/default-history'",
         # These values had no effect. The charts accepted them only for an upgrade from the release before.
         "helm/aruba-cloud-operator > admission > tenants: removed",
         "helm/aruba-cloud-operator > config > separateTenants: removed",

@@ -16,6 +16,7 @@ from hooks.component.engine.report.outcome import Outcome, StatusChanges
 from hooks.component.engine.report.repairs import with_running_outcome
 from hooks.component.model import remedies
 from hooks.component.model.component import Component
+from hooks.component.model.faults import FaultError, missing
 from hooks.component.model.keys import entry_of
 from hooks.component.model.kinds import RUN_KINDS, SECRET
 from hooks.component.model.names import ROLLBACK
@@ -93,6 +94,7 @@ async def repair_running(context: PassContext, blocked: Outcome) -> Outcome:
 async def _validate(context: PassContext, operation: Operation, revision: StoredRevision) -> Desired:
     """A Secret that the chart looks up keeps a password that was changed by hand, as it does in a render."""
     component, release = context.component, context.release
+    _check_adoptions(context)
     desired = await validate_revision(component, operation, revision, release.private, context.target)
     objects = dict(desired.objects)
     if release.record is None or release.record.looks_up_secrets is not False:
@@ -100,6 +102,16 @@ async def _validate(context: PassContext, operation: Operation, revision: Stored
             if item.key[:2] == SECRET and item.key in objects and was_applied(objects[item.key], item):
                 objects[item.key] = objects[item.key]._replace(create_only=True)
     return desired._replace(objects=objects, is_held=True)
+
+
+def _check_adoptions(context: PassContext) -> None:
+    """Only a render can say whether an object that is being taken over keeps its passwords (`desired.passwords`)."""
+    release = context.release
+    holders = {(place.kind, place.name) for call in release.private.calls.values() for place in call.places}
+    for item in context.component.status.inventory:
+        may_have_values = release.record is None or (item.kind, item.name) in holders
+        if item.is_needed and item.is_unwritten and (item.adopted or item.received) and may_have_values:
+            raise FaultError(missing(f"{item.key} may have passwords, so it is taken over only with the next release"))
 
 
 def describe_unstored(component: Component) -> str:

@@ -45,7 +45,7 @@ async def test_a_split_keeps_the_key_until_the_user_confirms(user, earlier):
     await user.until_state("Ready", "taker")
 
 
-@pytest.mark.core
+@pytest.mark.quick
 async def test_a_revert_of_the_split_ends_the_question_and_keeps_the_key(user):
     await deploy(user, "giver", *MOVED)
     await user.until_state("Ready", "giver")

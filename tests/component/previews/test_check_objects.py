@@ -128,8 +128,8 @@ time: {{ now | date "2006-01-02T15:04:05.000000" | quote }}
 @pytest.mark.parametrize(
     ("spec", "expected"),
     [
-        ({}, {"pre-install", "pre-upgrade", "post-delete"}),
-        ({"rollback": {"history": 1}}, {"pre-install", "pre-upgrade", "post-delete", "pre-rollback"}),
+        ({}, {"pre-install", "pre-upgrade", "post-delete", "pre-rollback"}),
+        ({"rollback": {"history": 0}}, {"pre-install", "pre-upgrade", "post-delete"}),
         ({"skipHooks": True}, set()),
     ],
 )

@@ -181,10 +181,7 @@ class _Renders:
         return await self._render(takeover_operation(None, revision, unchanged=False)) if installed else desired
 
     async def render_as_successor(self, desired: Desired) -> Desired:
-        """Renders again if the Component is the new name of another, so that it continues that release and its values.
-
-        The new Component stores its own release only in the pass after it has recorded the objects.
-        """
+        """Renders again if the Component is the new name of another, to continue that release and its values."""
         component, is_chart = self._component, desired.rendered.crds is not None
         has_begun = self._release.record is not None or any(item.lastAppliedAt for item in component.status.inventory)
         is_first = not component.status.inventory
