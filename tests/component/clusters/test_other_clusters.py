@@ -118,6 +118,7 @@ async def test_a_move_to_another_cluster_must_be_confirmed(cluster, user) -> Non
     remote = add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()))
     await user.install(config_map("a"), kubeConfig=KUBECONFIG_REF, requeueInterval="20s")
+    await asyncio.sleep(5)  # so the next pass is the periodic one, for which the cached ID has expired
     add_cluster(cluster, seed=3)  # an empty cluster with another ID replaces it at the same address
     await remote.until(lambda: remote.get("ConfigMap", "a"))
     cluster.net.hosts["alias.test"] = cluster.net.hosts["far.test"]  # the same cluster at another address

@@ -166,7 +166,7 @@ def refuse_ingresses(cluster, seconds):
 
 
 async def test_deploy_follows_the_retries_and_the_rollback_and_keeps_the_other_fields(user, capsys):
-    await deploy(user, web(ready_after="0s"), rollback={"history": 1})
+    await deploy(user, web(ready_after="0s"), rollback={"history": 1, "automatic": True})
     other_fields = {"timeout": "2m", "dependencies": [], "ignoreFields": [{"paths": ["/spec/replicas"]}]}
     await user.patch("Component", "app", {"spec": other_fields | {"rollback": {"retries": 1}}})
     code, message = await deploy(user, web(ready_after="never"), timeout=None, rollback={"history": 3})
@@ -179,11 +179,11 @@ async def test_deploy_follows_the_retries_and_the_rollback_and_keeps_the_other_f
     code, message = await deploy(user, '{{ fail "on purpose" }}', timeout=timedelta(seconds=20))
     assert (code, message.startswith("Error: "), "on purpose" in message) == (1, True, True)
     spec = (await user.live("Component", "app"))["spec"]
-    assert (other_fields | {"rollback": {"history": 3, "retries": 1}}).items() <= spec.items()
+    assert (other_fields | {"rollback": {"history": 3, "retries": 1, "automatic": True}}).items() <= spec.items()
 
 
 async def test_the_failure_that_causes_a_rollback_is_printed_once(user, capsys):
-    await deploy(user, web(ready_after="0s"), rollback={"history": 1})
+    await deploy(user, web(ready_after="0s"), rollback={"history": 1, "automatic": True})
     await user.patch("Component", "app", {"spec": {"timeout": "5s"}})
     _, message = await deploy(user, web(ready_after="never"))
     progress = capsys.readouterr().out
@@ -194,7 +194,7 @@ async def test_the_failure_that_causes_a_rollback_is_printed_once(user, capsys):
 async def test_deploy_does_not_wait_for_an_impossible_rollback(cluster, user):
     await deploy(user, web(ready_after="0s"), rollback={"history": 0})
     await user.patch("Component", "app", {"spec": {"timeout": "5s"}})
-    code, message = await deploy(user, web(ready_after="never"), rollback={"history": 1})
+    code, message = await deploy(user, web(ready_after="never"), rollback={"history": 1, "automatic": True})
     assert (code, message.startswith("Error: "), "no earlier revision is stored" in message) == (1, True, True)
     await deploy(user, config_map("a"))
     await user.apply(blueprint("other", config_map("b")), component("other"))
@@ -214,7 +214,7 @@ async def test_the_exit_code_does_not_depend_on_the_wording_of_the_message(clust
 
 
 async def test_an_earlier_rollback_is_not_the_result_of_new_files(user):
-    await deploy(user, web(ready_after="0s"), rollback={"history": 1})
+    await deploy(user, web(ready_after="0s"), rollback={"history": 1, "automatic": True})
     await user.patch("Component", "app", {"spec": {"timeout": "5s"}})
     await deploy(user, web(ready_after="never"))
     bundle = build_bundle("app", PackedFiles("files", {"a.yaml": web(ready_after="1s").encode()}), {})
