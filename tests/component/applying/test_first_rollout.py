@@ -6,6 +6,7 @@ import asyncio
 
 import pytest
 
+from tests.support.component.app import deployment
 from tests.support.component.recording import COMPONENTS_PATH, recording_components
 from tests.support.component.running import running_components
 from tests.support.component.user import blueprint, component, config_map
@@ -23,7 +24,7 @@ def state_and_reason(component: Object) -> tuple[str, str]:
 async def test_the_first_status_is_not_ready() -> None:
     async with running_components() as cluster, recording_components(cluster.client) as versions:
         user = cluster.user()
-        await user.install(config_map("hello"))  # `versions` gets the Component after each change
+        await user.install(deployment("hello", ready_after="1s"))  # `versions` gets the Component after each change
         assert versions[0]["status"] == {"observedGeneration": -1}  # before the operator's first write
         assert list(dict.fromkeys(map(state_and_reason, versions))) == [
             ("", ""),

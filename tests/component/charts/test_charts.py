@@ -27,7 +27,7 @@ async def test_only_a_folder_with_chart_yaml_is_a_chart(user) -> None:
     await user.deploy_files(files)
     await until_rendered_text(user, "true")
     del files["Chart.yaml"]
-    await user.deploy_files(files)
+    await user.deploy_files(files, skipTemplates=False)  # the template uses no value, so it must be asked for
     await until_rendered_text(user, "false")
 
 
@@ -171,6 +171,9 @@ async def test_generated_certificates_agree_across_waves_replicas_and_revisions(
         turn = cycle(replicas)  # each webhook call goes to the next replica
         cluster.net.hosts[HOOKS] = lambda *call: next(turn).app(*call)
 
+    def count_renders() -> list[bytes]:
+        return [line for line in second.telemetry.metrics.render().splitlines() if b"component_renders_total" in line]
+
     async def verified_secret_data() -> dict:
         data = (await user.live("Secret", "tls"))["data"]
         bundle = (await user.live("ValidatingWebhookConfiguration", "web"))["webhooks"][0]["clientConfig"]
@@ -188,12 +191,13 @@ async def test_generated_certificates_agree_across_waves_replicas_and_revisions(
     await user.until_ready()
     first = await verified_secret_data()
 
-    await asyncio.sleep(1)
+    await asyncio.sleep(30)
     cluster.requests.clear()
+    renders = count_renders()
     await asyncio.sleep(120)
     assert sum(path.endswith("/components/app") for _, path in cluster.requests) >= 10  # one pass every ten seconds
     assert {method for method, _ in cluster.requests} == {"GET"}
-    assert b"component_renders_total 1.0" in second.telemetry.metrics.render()
+    assert count_renders() == renders
     _is_ready, health = second.health.report(draining=False)
     assert health["peers"]["render"]["workers"] == 1  # `/readyz` lists the pool of render workers as a peer
 

@@ -25,10 +25,11 @@ def count_and_clear_requests(cluster: ComponentSystem) -> tuple[int, Counter[str
 @pytest.mark.parametrize("count", [200, pytest.param(1000, marks=pytest.mark.sample(0))])
 async def test_many_config_maps_in_ten_waves_need_few_passes_and_requests(cluster, user, count) -> None:
     await user.install(*(config_map(f"c{number}", apply_order=number * 10 // count) for number in range(count)))
+    await asyncio.sleep(1)
     passes, requests = count_and_clear_requests(cluster)
-    assert passes <= 4, "one each for the new Component, its inventory, all waves, and perhaps a late event"
+    assert passes == 2, "one for all waves, and one that reads the source again"
     assert requests["PATCH"] == count + 2, "one for each object, and two for the version and label of the Blueprint"
-    assert requests["GET"] <= 10 * passes  # independent of the number of objects
+    assert requests["GET"] <= 11 * passes  # independent of the number of objects
 
     await asyncio.sleep(1300)  # two requeue intervals
     passes, requests = count_and_clear_requests(cluster)

@@ -43,12 +43,12 @@ def take_request_counts(cluster: ComponentSystem) -> Counter[str]:
     return counts
 
 
-async def test_a_new_component_needs_two_passes_and_no_list(cluster, user) -> None:
+async def test_a_new_component_needs_two_passes_of_which_only_the_second_lists(cluster, user) -> None:
     await user.install(config_map("a"), config_map("b"))
     await asyncio.sleep(5)
     counts = take_request_counts(cluster)
     assert (counts["GET components"], counts["GET configmaps"], counts["PATCH configmaps"]) == (2, 2, 2)
-    assert (counts["LIST configmaps"], counts["GET leases"], counts["POST events"]) == (0, 0, 1)
+    assert (counts["LIST configmaps"], counts["GET leases"], counts["POST events"]) == (2, 1, 1)
 
 
 async def test_an_idle_pass_checks_all_its_leases_with_one_request(cluster, user) -> None:
@@ -152,6 +152,7 @@ async def test_a_crd_is_read_in_full_only_when_it_has_changed(cluster, user) -> 
 )
 async def test_a_few_objects_are_read_without_a_search_of_their_namespace(cluster, user, count, expected) -> None:
     await user.install(*(config_map(f"c{number}") for number in range(count)), requeueInterval="10s")
+    await asyncio.sleep(1)  # the second pass
     is_list = matching(path="/configmaps$")
     lists = record_requests(cluster.net, KUBE_FOR_HOOKS, is_list)
     by_name = record_requests(

@@ -65,8 +65,9 @@ async def test_each_event_is_posted_once_with_revision_and_token(cluster, user) 
 @pytest.mark.parametrize(("event_level", "expected"), [("changes", ["Ready"]), ("all", ["Processing", "Ready"])])
 async def test_the_steps_of_a_rollout_are_sent_only_with_the_setting_all(cluster, user, event_level, expected) -> None:
     receiver = enable_notifications(cluster, event_level=event_level)
-    await user.install(config_map("a"))
-    assert await reasons(user, "Component") == [body["reason"] for body in receiver.bodies] == expected
+    await user.install(deployment("web", ready_after="1s"))
+    sent = [body["reason"] for body in receiver.bodies]
+    assert (await reasons(user, "Component"), list(dict.fromkeys(sent))) == (sent, expected)
 
 
 @pytest.mark.parametrize(
@@ -113,7 +114,7 @@ async def test_a_status_that_cannot_be_stored_is_posted_once(cluster, user) -> N
 @pytest.mark.parametrize(("delay", "last_reason"), [(0.5, "Ready"), (4, "Processing")])  # seconds for each POST
 async def test_a_stopping_replica_keeps_posting_events_for_two_seconds(cluster, user, delay, last_reason) -> None:
     receiver = enable_notifications(cluster, delay=delay)
-    await user.install(config_map("a"))
+    await user.install(deployment("web", ready_after="0s"))
     async with asyncio.timeout(2.1):  # `closing` has the operator's shutdown steps
         await asyncio.gather(*(close() for close in cluster.operator.closing))
     assert receiver.bodies[-1]["reason"] == last_reason

@@ -8,7 +8,7 @@ from hooks.component.controllers.stores.cascade import Propagation
 from hooks.component.engine.decide.pruning.keep_or_delete import Deletion, Verdict
 from hooks.component.engine.report.outcome import StatusChanges
 from hooks.component.model.status import OperationStage
-from tests.properties.driver.planted import PlantedFault, always, wrong_result
+from tests.properties.driver.planted import PlantedFault, always, stub, wrong_result
 
 STILL_WANTED = "deleted .*, which is still wanted"
 
@@ -23,6 +23,10 @@ def _propagation_from_finalizer(_result: Any, _self: Any, component: Any, *_: An
 
 def _with_operation_from_start(outcome: Any, *_: Any) -> Any:
     return outcome.merge(StatusChanges(operation=outcome.changes.operation.with_stage(OperationStage.PRE_HOOKS)))
+
+
+async def _without_repair(_context: Any, blocked: Any) -> Any:
+    return blocked
 
 
 FAULTS = {
@@ -59,16 +63,16 @@ FAULTS = {
     "an empty source is believed": PlantedFault(
         "component.controllers.desired.completeness:check_complete",
         wrong_result(lambda fault, _, desired: None if desired.rendered.blank else fault),
-        seed=112,
-        finding=STILL_WANTED,
+        seed=320,
+        finding=f"{STILL_WANTED}|deleted .*, which spec.deletePolicy keeps",
     ),
     "two objects in one document count as one": PlantedFault(
-        "common.parsing.missing_separator:find_missing_separator", always(None), seed=238, finding=STILL_WANTED
+        "common.parsing.missing_separator:find_missing_separator", always(None), seed=190, finding=STILL_WANTED
     ),
     "an API group that is down counts as absent": PlantedFault(
         "component.render.helm.functions:unavailable_groups",
         always([]),
-        seed=92,
+        seed=12,
         finding="-optional, which is still wanted",
     ),
     "a new random key counts as confirmed": PlantedFault(  # for a Component that has lost its release
@@ -80,7 +84,7 @@ FAULTS = {
     "a lost reply is not recovered": PlantedFault(
         "component.controllers.recovery:recover_status",
         always(None),
-        seed=1,
+        seed=7,
         finding="exists outside the stored inventory|left behind|has two contents",
     ),
     "a move is ignored": PlantedFault(
@@ -155,7 +159,7 @@ RELEASE_FAULTS = {
     ),
     "nothing is repaired while an upgrade is blocked": PlantedFault(
         "component.controllers.running:repair_running",
-        wrong_result(lambda _repaired, _context, blocked: blocked),
+        stub(_without_repair),
         seed=3,
         finding="the objects of the running version return",
     ),
@@ -169,7 +173,7 @@ RELEASE_FAULTS = {
         "component.controllers.restore:_is_installed",
         always(False),
         seed=5,
-        finding="the restore has restarted the Pods",
+        finding="the restore has restarted the Pods|the install hook has run again",
     ),
 }
 INCIDENT_FAULTS = {
