@@ -27,7 +27,7 @@ async def test_only_a_folder_with_chart_yaml_is_a_chart(user) -> None:
     await user.deploy_files(files)
     await until_rendered_text(user, "true")
     del files["Chart.yaml"]
-    await user.deploy_files(files, skipTemplates=False)  # the template uses no value, so it must be asked for
+    await user.deploy_files(files | {".component-config.yaml": ""})  # says that the templates are meant as such
     await until_rendered_text(user, "false")
 
 

@@ -90,7 +90,7 @@ FAULTS = {
     "a move is ignored": PlantedFault(
         "component.engine.read.helm_hooks:read_objects",
         wrong_result(_without_moved),
-        seed=328,
+        seed=584,
         finding="which has moved|exists outside the stored inventory",
     ),
 }
