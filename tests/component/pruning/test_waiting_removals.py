@@ -42,7 +42,13 @@ async def add_broken_child(pipeline):
 
 
 @pytest.mark.parametrize(
-    "trouble", [pytest.param(suspend, marks=pytest.mark.core), break_files, break_rollout, add_broken_child]
+    "trouble",
+    [
+        pytest.param(suspend, marks=pytest.mark.core),
+        break_files,
+        break_rollout,
+        pytest.param(add_broken_child, marks=pytest.mark.core),
+    ],
 )
 async def test_a_sibling_is_removed_beside_a_child_with_an_older_problem(trouble):
     async with running_pipeline(FILES) as pipeline:

@@ -270,7 +270,9 @@ def test_any_prune_policy_other_than_automatic_asks_for_consent(value, asks):
 def test_the_policies_have_the_kinds_the_age_and_the_consents_of_the_component():
     metadata = {"creationTimestamp": format_time(NOW), "annotations": {names.CONFIRM: "one,two"}}
     found = delete_policies(component(spec={"rollback": {"history": 2}}, **metadata), KINDS)
-    assert found == policies(created=NOW, tokens={"one", "two"}, keeps_history=True, has_default_prune=True)
+    assert found == policies(
+        created=NOW, tokens={"one", "two"}, keeps_history=True, may_roll_back=True, has_default_prune=True
+    )
 
 
 AFTER_PARENT_ROLLBACK = PARENT_ROLLBACK._replace(guard=PARENT_ROLLBACK.guard & ~Guard.CHILDREN)
@@ -296,7 +298,7 @@ def test_the_policies_follow_the_stored_operation(operation, labels, rules):
     }
     found = delete_policies(component(status=status, labels=labels), KINDS)
     is_finished = operation.get("stage") == "Done"
-    assert found == policies(rules=rules, finished=is_finished, has_default_prune=True, keeps_history=True)
+    assert found == policies(rules=rules, finished=is_finished, has_default_prune=True, may_roll_back=True)
 
 
 @pytest.mark.parametrize(

@@ -35,7 +35,7 @@ def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, I
     never_shrinks = Guard.IRREVERSIBLE in snapshot.rules.guard
     for key, dependent in snapshot.dependents.items():
         # An orphaned object has lost its record, but still has the owner label.
-        live = snapshot.live.get(key) if key[:2] == NAMESPACE or snapshot.policies.keeps_history else None
+        live = snapshot.live.get(key) if key[:2] == NAMESPACE or snapshot.policies.may_roll_back else None
         adopts = live is not None and (key not in previous or not is_owned_by(live, snapshot.owner))
         adopts |= key in snapshot.offers.givers
         item = records[key] = build_record(dependent, previous.get(key), adopts, snapshot.operation)

@@ -152,6 +152,8 @@ class DeletePolicies(NamedTuple):
     """The tokens of the open question. It remains open even if it turns out that nothing would be lost."""
     tokens: frozenset[str] = frozenset()
     keeps_history: bool = False
+    """`spec.rollback` asks for a history. The default history does not change when an object is pruned."""
+    may_roll_back: bool = False
     rules: Rules = UPGRADE
     """The rules of the current operation."""
     finished: bool = False
@@ -191,7 +193,8 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         allows_pruning=allows_deletion_of_data(component.raw, component.default_prune),
         asked=frozenset(component.status.unconfirmed),
         tokens=tokens,
-        keeps_history=keeps_history(component.raw),
+        keeps_history=bool(component.spec and component.spec.rollback),
+        may_roll_back=keeps_history(component.raw),
         rules=find_rules(operation, component.parent_is_rolled_back),
         finished=bool(operation and operation.stage is OperationStage.DONE),
         is_deletion_confirmed=is_deletion_confirmed(component),
