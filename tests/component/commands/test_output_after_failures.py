@@ -97,7 +97,7 @@ async def test_a_rollback_first_says_what_it_will_do(user, monkeypatch) -> None:
     ("history", "advice"),
     [
         (HISTORY, "To go back to revision 1, run: kubectl component rollback app -n default"),
-        ({}, "To go back, deploy the previous files and values, or revert the commit."),
+        ({"rollback": {"history": 0}}, "To go back, deploy the previous files and values, or revert the commit."),
     ],
 )
 async def test_why_ends_with_advice_on_how_to_leave_a_stuck_rollout(user, history, advice) -> None:
