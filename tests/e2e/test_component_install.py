@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from hooks.component.model.names import OWNER_ID
 from hooks.component.names import ACCOUNT, KEY_SECRET, NAMESPACE
 from tests.e2e.component_installation import WITH_HELM, _adapt_to_cluster, prepare_installation
 from tests.e2e.helm_installation import INSTALL_GUIDE, UNINSTALL_GUIDE, upgrade_with_helm
@@ -158,7 +159,8 @@ spec: {sourceRef: {blueprint: {name: chart}}}
 async def test_the_latest_release_is_upgraded_in_place(tmp_path: Path) -> None:
     """A release installs two Components. The current code continues both, and writes to no dependent."""
     old = extract_release(LATEST_RELEASE, tmp_path / "old", "helm", "hooks")
-    versions = "kubectl -n shop get secrets,configmaps -o jsonpath='{..metadata.resourceVersion}'"
+    dependents = f"secrets,configmaps -l {OWNER_ID}"
+    versions = f"kubectl -n shop get {dependents} -o jsonpath='{{..metadata.resourceVersion}}'"
     operations = "kubectl -n shop get components -o jsonpath='{..status.operation.stage}'"
     async with install_environment(tmp_path) as env:
         await install_metacontroller(env)
@@ -172,6 +174,7 @@ async def test_the_latest_release_is_upgraded_in_place(tmp_path: Path) -> None:
         await env.sh("kubectl apply -f chart.yaml")
         await env.sh("kubectl -n shop wait --for=condition=Ready components --all --timeout=120s")
         before = await env.sh(versions)
+        assert before
         assert await running_versions(env, NAMESPACE) == {"release"}
 
         without_old_code = "--set-json 'controller.extraEnv=[]'"

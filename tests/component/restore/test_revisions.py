@@ -218,3 +218,15 @@ async def test_an_installation_and_a_change_of_a_workload_need_two_passes_each(c
         await (user.set_manifests(*version_manifests("2", takes="0s")) if number > 1 else user.apply(component("app")))
         await user.until_ready(number)
         assert count_passes(cluster) - before == 2
+
+
+@quick
+async def test_an_unprepared_rollback_keeps_an_object_that_the_rejected_revision_has_adopted(user) -> None:
+    await user.apply(config_map("theirs"))
+    await user.install(config_map("a"))
+    await user.set_manifests(config_map("a"), config_map("theirs"), config_map("new"))
+    await user.until_ready(revision=2)
+    await roll_back(user)
+    await user.until_gone("ConfigMap", "new")
+    await asyncio.sleep(60)
+    assert await user.get("ConfigMap", "theirs")
