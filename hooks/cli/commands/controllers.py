@@ -27,10 +27,9 @@ def run(args: Namespace) -> int:
     base_url = (args.base_url or default_url).rstrip("/")
     try:
         ca = _read_certificates(args.ca_file) if args.ca_file else ""
-        problem = _validate_arguments(args, base_url, default_url)
     except InvalidFileError as error:
-        ca, problem = "", f"--ca-file {args.ca_file}: expected certificates in PEM: {error}"
-    if problem:
+        return report_failure("controllers", f"--ca-file {args.ca_file}: expected certificates in PEM: {error}")
+    if problem := _validate_arguments(args, base_url, default_url):
         return report_failure("controllers", problem)
     bearer = args.bearer_secret and SecretLocation(*args.bearer_secret)
     bearer = bearer and bearer._replace(key=bearer.key or TOKEN_KEY)

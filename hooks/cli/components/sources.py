@@ -11,7 +11,6 @@ from hooks.common.clock import Polling
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_precise
 from hooks.component.model.source_revisions import matches_revision, short_revision
 from hooks.component.sources import flux
@@ -37,8 +36,8 @@ class SourceClient:
             if origin not in waiting and dig(await self._require(origin), "spec", "type") != "oci":
                 await self.fetch(origin, (*waiting, key))
         takes_requests = key.kind != flux.EXTERNAL_ARTIFACT and not dig(live, "spec", "suspend")
-        if takes_requests and (refusal := await self.request_fetch(key)):
-            raise CommandError(refusal)
+        if takes_requests:
+            await self.request_fetch(key)
         polling = Polling(self._cluster.clock, self._objects.timeout, POLL_INTERVAL)
         while (state := fetch_state(await self._require(key))).message:
             if state.failed:
@@ -47,16 +46,12 @@ class SourceClient:
                 raise CommandError(f"{state.message} after {self._objects.timeout:g}s: check that it is running")
         return state
 
-    async def request_fetch(self, key: Key) -> str:
-        """Returns why the request could not be made, or an empty text."""
+    async def request_fetch(self, key: Key) -> None:
+        """Raises `CommandError` if the request cannot be made."""
         change = {"metadata": {"annotations": {flux.FETCH_REQUEST: format_precise(self._cluster.now())}}}
         path = await self._path(key)
         assert path, "the source was just read"
-        try:
-            await patch_existing(self._cluster, path, change, FIELD_MANAGER)
-        except RequestFailed as error:
-            return f"cannot ask Flux to fetch {key}: {error}"
-        return ""
+        await require(patch_existing(self._cluster, path, change, FIELD_MANAGER), f"cannot ask Flux to fetch {key}")
 
     async def _require(self, key: Key) -> Raw:
         live = await require(self.get(key), f"cannot read {key}")

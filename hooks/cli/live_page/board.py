@@ -27,8 +27,8 @@ from hooks.common.http import AsyncClient
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time
+from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.resources import COMPONENT
-from hooks.kube.transport import path_of
 
 MAX_ROWS = 500
 """Maximum number of objects on the page. Users find the others with the filter."""
@@ -57,10 +57,8 @@ class Board:
         with_flags: WithFlags = lambda advice: advice,
         reconnect: Reconnect = lambda: None,
     ) -> None:
-        try:
-            path_of("/api/v1", "events", namespace)
-        except ValueError:
-            raise ValueError(f"--namespace {namespace!r} is not a valid namespace name") from None
+        if namespace and not OBJECT_NAME.fullmatch(namespace):
+            raise ValueError(f"--namespace {namespace!r} is not a valid namespace name")
         self._namespace = namespace
         self.with_flags = with_flags
         self._rows: list[BoardRow] | None = None

@@ -10,7 +10,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.groups import missing_group_hint
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.schedules.model import SCHEDULE, SCHEDULE_GROUP, has_schedules
-from hooks.cli.connection.cluster import ARUBA_API, CommandClient, with_cluster
+from hooks.cli.connection.cluster import CommandClient, with_cluster
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.connection.permissions import read_team_permissions
 from hooks.cli.objects.component_lookup import is_component_kind, unknown_name
@@ -21,10 +21,10 @@ from hooks.cli.output.formatting import report_failure
 from hooks.cli.usage.options import NAME_FORMS
 from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first
+from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.resources import COMPONENT
 from hooks.component.sources import flux
 from hooks.kube.kubeconfig import KubeconfigError
-from hooks.kube.transport import path_of
 
 
 def run_with_objects(
@@ -41,26 +41,25 @@ def run_with_objects(
 
     async def run_action(cluster: CommandClient) -> int:
         namespace = "" if args.all_namespaces else args.namespace or cluster.namespace
-        try:
-            path_of(ARUBA_API, "projects", namespace)
-        except ValueError:
-            raise KubeconfigError(f"--namespace {namespace!r} is not a valid namespace name") from None
+        if namespace and not OBJECT_NAME.fullmatch(namespace):
+            raise KubeconfigError(f"--namespace {namespace!r} is not a valid namespace name")
         catalog = Catalog(()) if only_components else await cluster.served_kinds(discover())
         args.permissions = await read_team_permissions(cluster, namespace)
-        try:
-            return await action(ObjectClient(cluster, catalog, getattr(args, "timeout", None) or 0.0), namespace, args)
-        except CommandError as error:
-            raise CommandError(for_cluster(error.message, args)) from None
+        return await action(ObjectClient(cluster, catalog, getattr(args, "timeout", None) or 0.0), namespace, args)
 
-    return report_errors(command, lambda: with_cluster(command, args, run_action))
+    return report_errors(command, lambda: with_cluster(command, args, run_action), args)
 
 
-def report_errors(command: str, action: Callable[[], int]) -> int:
-    """Runs a command that can be repeated. A `CommandError` or Ctrl-C becomes a message and an exit code."""
+def report_errors(command: str, action: Callable[[], int], args: Namespace | None = None) -> int:
+    """Runs a command that can be repeated. A `CommandError` or Ctrl-C becomes a message and an exit code.
+
+    With `args`, the commands in that message act on the cluster that the user has selected.
+    """
     try:
         return action()
     except CommandError as error:
-        return report_failure(command, error.message, code=1)
+        message = error.message if args is None else for_cluster(error.message, args)
+        return report_failure(command, message, code=1)
     except KeyboardInterrupt:
         return report_failure(command, "interrupted. Run the command again to finish it", code=130)
 

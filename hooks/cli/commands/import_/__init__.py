@@ -10,9 +10,9 @@ from functools import partial
 
 from hooks.aruba.importing.names import NAMESPACE
 from hooks.cli.commands.import_.cloud import import_project
-from hooks.cli.commands.import_.writing import OutputError
 from hooks.cli.connection.cluster import with_cluster
 from hooks.cli.installation.operators import check_installed
+from hooks.cli.objects.object_client import CommandError
 from hooks.cli.output.formatting import report_failure
 
 _OPTIONS_OF_MODES = (
@@ -41,8 +41,8 @@ def run(args: Namespace) -> int:
 
             return with_cluster("import", args, partial(import_from_helm, args))
         return import_project(args)
-    except OutputError as error:
-        return report_failure("import", str(error))
+    except CommandError as error:
+        return report_failure("import", error.message)
 
 
 def _check_options(args: Namespace) -> str | None:

@@ -38,7 +38,7 @@ from hooks.kube import KubeconfigError
 
 
 def import_project(args: Namespace) -> int:
-    """Returns 0; 1 if resources were left out; 2, with one line on stderr, if reading failed. Raises OutputError."""
+    """Returns 0; 1 if resources were left out; 2, with a line on stderr, if reading failed. Raises `CommandError`."""
     settings = SettingsWatcher(Settings, args.config_dir, args.secret_dir, os.environ)
     if settings.current is None or settings.faults:
         for line in with_key_hints(settings.faults):

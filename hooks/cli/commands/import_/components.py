@@ -70,7 +70,7 @@ def commands_for(keys: Iterable[Key], verb: str, *options: str) -> Iterator[Comm
 def write_components(
     results: Sequence[ImportedComponent], steps: Sequence[SwitchStep], args: Namespace, warnings: Sequence[Message] = ()
 ) -> int:
-    """Writes the manifests, and prints the rest to stderr. Returns 1 if one cannot take over. Raises OutputError.
+    """Writes the manifests, and prints the rest to stderr. Returns 1 if one cannot take over. Raises `CommandError`.
 
     `warnings` concern the switch, so they are printed directly above its steps.
     """

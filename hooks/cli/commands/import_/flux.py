@@ -27,7 +27,6 @@ from hooks.cli.commands.import_.flux_cluster import check_downloads, read_cluste
 from hooks.cli.connection.cluster import CommandClient, with_cluster
 from hooks.cli.inspection.flux_access import SUBJECT
 from hooks.cli.objects.object_client import CommandError
-from hooks.cli.output.formatting import report_failure
 from hooks.cli.remedies import CHECK_OPERATOR
 from hooks.cli.usage.import_ import STDOUT
 from hooks.common.advice import Message
@@ -50,11 +49,8 @@ def import_from_flux(args: Namespace) -> int:
 
 async def import_cluster(cluster: CommandClient, args: Namespace) -> int:
     namespace = "" if args.all_namespaces else args.namespace or cluster.namespace
-    try:
-        setup = await read_cluster(cluster, namespace)
-        results = _translate(setup, namespace, args)
-    except CommandError as error:
-        return report_failure("import", error.message)
+    setup = await read_cluster(cluster, namespace)
+    results = _translate(setup, namespace, args)
     warnings = [
         *warn_of_lost_markers(setup),
         *warn_of_renovate(results, args.files or find_checkout(".")),
@@ -67,11 +63,8 @@ def _import_files(args: Namespace) -> int:
     from hooks.cli.commands.import_.flux_files import read_repository  # noqa: PLC0415 - it loads Helm's library
 
     checkout = args.files or find_checkout(args.filename[0])
-    try:
-        files = read_repository(args.filename, checkout, args.namespace)
-        results = _translate(files.setup, args.namespace or "", args)
-    except CommandError as error:
-        return report_failure("import", error.message)
+    files = read_repository(args.filename, checkout, args.namespace)
+    results = _translate(files.setup, args.namespace or "", args)
     results = files.keep_markers(results)
     output = None if args.output == STDOUT else Path(args.output)
     warnings = [

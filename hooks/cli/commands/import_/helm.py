@@ -26,7 +26,6 @@ from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.objects.object_client import CommandError, require
-from hooks.cli.output.formatting import report_failure
 from hooks.cli.output.yaml_output import as_yaml
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
@@ -49,14 +48,12 @@ async def import_from_helm(
     args: Namespace, cluster: CommandClient, new_worker: Callable[[], Worker] = WorkerProcess
 ) -> int:
     namespace = "" if args.all_namespaces else args.namespace or cluster.namespace
-    try:
-        releases, components = await list_releases(cluster, namespace), await _list_components(cluster, namespace)
-        selected = select(releases, args.resource)
-    except CommandError as error:
-        return report_failure("import", error.message)
+    releases = await list_releases(cluster, namespace)
+    components = await _list_components(cluster, namespace)
+    selected = select(releases, args.resource)
     if not selected:
         place = f"in the namespace {namespace}: pass another one, or -A" if namespace else "in this cluster"
-        return report_failure("import", f"there is no Helm release {place}")
+        raise CommandError(f"there is no Helm release {place}")
     importer, results = _ReleaseImporter(args, cluster, new_worker), []
     for key in selected:
         record = await read_record(key, releases[key], components, cluster)

@@ -19,7 +19,7 @@ def format_stream(result: ImportResult, contents: ProjectContents, project: str)
 def write_files(result: ImportResult, contents: ProjectContents, project: str, folder: Path, *, force: bool) -> None:
     """Writes a file for each object, and one that lists what is left out.
 
-    Raises OutputError, before the first write if a file already exists.
+    Raises `CommandError`, before the first write if a file already exists.
     """
     texts = {file_name(resource): _format_document(resource) for resource in result.imported}
     left_out = [*_left_out_lines(result, contents)]

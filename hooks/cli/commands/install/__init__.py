@@ -18,7 +18,7 @@ from hooks.cli.commands import doctor
 from hooks.cli.commands.install.api_key import read_offered_key
 from hooks.cli.commands.install.stopped import StopsObjectsError
 from hooks.cli.connection.cluster import CommandClient, cluster_access, with_cluster
-from hooks.cli.connection.cluster_flags import for_cluster, with_cluster_flags
+from hooks.cli.connection.cluster_flags import with_cluster_flags
 from hooks.cli.inspection import teams
 from hooks.cli.inspection.finding import Finding
 from hooks.cli.installation.operators import CHARTS, OperatorChart
@@ -69,13 +69,7 @@ def run_with_helm(command: str, args: Namespace, action: Callable[[], int]) -> i
             command, f"this needs Helm's library. To install it, run `{install_command('component')}`"
         )
 
-    def run_action() -> int:
-        try:
-            return action()
-        except CommandError as error:
-            raise CommandError(for_cluster(error.message, args)) from None
-
-    return report_errors(command, run_action)
+    return report_errors(command, action, args)
 
 
 def requested_charts(args: Namespace) -> tuple[OperatorChart, ...]:

@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from hooks.cli.components.fetching import SourceState, last_result
 from hooks.cli.components.sources import SourceClient, describe_source
+from hooks.cli.objects.object_client import CommandError
 from hooks.common.advice import Message
 from hooks.common.clock import Clock
 from hooks.common.kube_types.keys import Key
@@ -89,7 +90,11 @@ class SourceRetries:
         version = key, live["metadata"].get("generation")
         handled = dig(live, "status", "lastHandledReconcileAt")
         if version not in self._requests:
-            refusal = await self._sources.request_fetch(key)
+            refusal = ""
+            try:
+                await self._sources.request_fetch(key)
+            except CommandError as error:
+                refusal = error.message.cause
             self._requests[version] = _Request(self._clock.monotonic(), handled, refusal)
         request = self._requests[version]
         result = last_result(live)
