@@ -22,12 +22,12 @@ from hooks.cli.commands.undelete.pause_deletion import (
 )
 from hooks.cli.commands.undelete.recreate import (
     RESUME_TIMEOUT,
-    RefusedError,
     check_can_relabel,
     check_replaceable,
     recreate_object,
     relabel_user,
 )
+from hooks.cli.commands.undelete.requests import RefusedError
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.deleters import advise_cancellation
 from hooks.cli.objects.object_client import CommandError, ObjectClient, is_reconciled

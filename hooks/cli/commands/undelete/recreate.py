@@ -13,22 +13,15 @@ from hooks.aruba.model.observers import OBSERVED
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.resource_status import CREATED, resource_status
 from hooks.cli.commands.undelete.pause_deletion import HOLD_ANNOTATIONS, annotations_before_hold
-from hooks.cli.objects.object_client import (
-    FIELD_MANAGER,
-    MAX_ATTEMPTS,
-    CommandError,
-    ObjectClient,
-    is_reconciled,
-    require,
-)
+from hooks.cli.commands.undelete.requests import write
+from hooks.cli.objects.object_client import FIELD_MANAGER, MAX_ATTEMPTS, CommandError, ObjectClient, is_reconciled
 from hooks.cli.objects.releasing.metadata import read_metadata
 from hooks.cli.objects.views import ObjectView, parse_cloud_object
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
-from hooks.kube.responses import json_body
-from hooks.kube.transport import JSON, MERGE_PATCH, path_of
+from hooks.kube.transport import path_of
 
 IDENTITY_FIELDS = frozenset({"account", "installation", "connection"})
 IDENTITY_SUFFIXES = ("ID", "IDs", "Reference")
@@ -37,10 +30,6 @@ RESUME_TIMEOUT = 10.0
 """Seconds to wait until the new object resumes. It does not resume if the user has suspended it or its Namespace."""
 UNKNOWN_UID = "00000000-0000-0000-0000-000000000000"
 """Stands for the UID of the new object in a dry run."""
-
-
-class RefusedError(CommandError):
-    """RBAC or an admission policy refuses a write, so repeating the command would not help."""
 
 
 async def check_replaceable(objects: ObjectClient, old: ObjectView) -> None:
@@ -52,33 +41,22 @@ async def check_replaceable(objects: ObjectClient, old: ObjectView) -> None:
         raise CommandError(f"{old.key} has finalizers of other programs: remove {', '.join(finalizers)} first")
     content = _new_object(old)
     content["metadata"]["annotations"] |= _records_for(old, UNKNOWN_UID)
-    try:
-        await _post(objects, old, content, dryRun="All")
-    except RequestFailed as error:
-        raise _dry_run_error(error.failure, f"cannot create {old.key} again") from None
+    await _post(objects, old, content, dry_run=True)
 
 
 async def check_can_relabel(objects: ObjectClient, user: ObjectView, old: ObjectView) -> None:
     """Checks that `relabel_user` is allowed. The labels are records too, and the user may be in another Namespace."""
     if labels := _moved_labels(user, old, UNKNOWN_UID):
-        query, patch = {"fieldManager": FIELD_MANAGER, "dryRun": "All"}, {"metadata": {"labels": labels}}
-        try:
-            await objects.cluster.send("PATCH", objects.path(user.key), query=query, content=patch, media=MERGE_PATCH)
-        except RequestFailed as error:
-            if error.failure.code != 404:
-                raise _dry_run_error(error.failure, f"cannot point {user.key} to the new {old.key}") from None
-
-
-def _dry_run_error(failure: KubeFailure, purpose: str) -> CommandError:
-    error_type = RefusedError if failure.code == 403 else CommandError
-    return error_type(f"{purpose}: {failure.text}")
+        patch = {"metadata": {"labels": labels}}
+        purpose = f"point {user.key} to the new {old.key}"
+        await write(objects.cluster, "PATCH", objects.path(user.key), patch, purpose, dry_run=True)
 
 
 async def recreate_object(objects: ObjectClient, old: ObjectView) -> None:
     """Removes the old object, and hands its resource to a new one, even if a GitOps tool creates that first."""
     await _set_secret_owner(objects, old, None)
     await objects.patch_metadata(old, _without_finalizers)
-    created = await require(_post(objects, old, _new_object(old)), f"cannot create {old.key} again")
+    created = await _post(objects, old, _new_object(old))
     new = await objects.get(old.key) if created is None else parse_cloud_object(objects.catalog[old.key.kind], created)
     if new is None or new.uid == old.uid:
         raise CommandError(f"{old.key} changed while it was being replaced")
@@ -151,15 +129,10 @@ def _without_finalizers(live: ObjectView) -> Raw:
     return {"finalizers": []}
 
 
-async def _post(objects: ObjectClient, old: ObjectView, content: Raw, **query: str) -> Raw | None:
+async def _post(objects: ObjectClient, old: ObjectView, content: Raw, *, dry_run: bool = False) -> Raw | None:
     """Returns None if the name is taken. That is checked last, so RBAC and admission have accepted the request."""
-    path, query = objects.path(old.key._replace(name="")), {"fieldManager": FIELD_MANAGER, **query}
-    try:
-        return json_body(await objects.cluster.send("POST", path, query=query, content=content, media=JSON))
-    except RequestFailed as error:
-        if error.failure.code == 409:
-            return None
-        raise
+    path = objects.path(old.key._replace(name=""))
+    return await write(objects.cluster, "POST", path, content, f"create {old.key} again", dry_run=dry_run)
 
 
 def _new_object(old: ObjectView) -> Raw:
