@@ -24,6 +24,7 @@ from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.parsing.documents import merge_values
 from hooks.common.times import format_precise
+from hooks.component.model.diff import LAST_APPLIED
 from hooks.component.model.names import API_VERSION, INTEGER_VALUES
 from hooks.component.model.profiles import expand_profile
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
@@ -31,7 +32,6 @@ from hooks.component.sources import secret_files
 from hooks.component.sources.flux import FETCH_REQUEST
 from hooks.kube.transport import path_of
 
-_LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _BLUEPRINT_FIELDS = ("files", "binaryFiles", "secretFilesDigest", "archive")
 Notify = Callable[[str], None]
 
@@ -70,18 +70,18 @@ def preview_bundle(bundle: Bundle, live: LiveDeployment) -> list[Raw]:
 
 async def apply_bundle(bundle: Bundle, live: LiveDeployment, cluster: CommandClient, notify: Notify) -> Raw:
     """Writes the objects, unless they have changed since `live`. Returns the stored Component. Raises `DeployError`."""
-    namespace, source, component = live
+    namespace, _, component = live
     desired = _desired_component(bundle, namespace, component)
     write = build_write(collection_path(COMPONENT, namespace), desired, component, (*MANAGED_FIELDS, "rollback"))
     write = _with_integer_keys(write, component, desired)
     if bundle.git:
-        return await _write_with_repository(bundle, namespace, cluster, source, write)
-    return await _write_with_blueprint(bundle, namespace, cluster, source, component, write, notify)
+        return await _write_with_repository(bundle, live, cluster, write)
+    return await _write_with_blueprint(bundle, live, cluster, write, notify)
 
 
 def _with_integer_keys(write: WriteRequest, live: Raw | None, desired: Raw) -> WriteRequest:
     keys = dig(desired, "metadata", "annotations", INTEGER_VALUES)
-    return write.with_metadata(live, "annotations", INTEGER_VALUES, keys)
+    return write.with_annotation(live, INTEGER_VALUES, keys)
 
 
 async def create_namespace(namespace: str, cluster: CommandClient) -> None:
@@ -103,37 +103,31 @@ def _desired_component(bundle: Bundle, namespace: str, live: Raw | None) -> Raw:
 
 
 async def _write_with_repository(
-    bundle: Bundle, namespace: str, cluster: CommandClient, live: Raw | None, component_write: WriteRequest
+    bundle: Bundle, live: LiveDeployment, cluster: CommandClient, component_write: WriteRequest
 ) -> Raw:
     """Writes the GitRepository first. While Flux fetches another ref, the operator applies no change."""
-    desired, request = bundle.objects(namespace)[0], format_precise(cluster.now())
+    desired, request = bundle.objects(live.namespace)[0], format_precise(cluster.now())
     desired["metadata"]["annotations"] = {FETCH_REQUEST: request}
-    if interval := dig(live, "spec", "interval"):
+    if interval := dig(live.source, "spec", "interval"):
         desired["spec"] = desired["spec"] | {"interval": interval}
-    is_same_url = dig(live, "spec", "url") == desired["spec"]["url"]  # another server must not get the credentials
-    write = build_write(
-        collection_path(GIT_REPOSITORY, namespace), desired, live, () if is_same_url else ("secretRef",)
-    )
-    writes = write.with_metadata(live, "annotations", FETCH_REQUEST, request), component_write
-    for write in writes:
+    is_same_url = dig(live.source, "spec", "url") == desired["spec"]["url"]
+    removed = () if is_same_url else ("secretRef",)  # another server must not get the credentials
+    source_write = build_write(collection_path(GIT_REPOSITORY, live.namespace), desired, live.source, removed)
+    source_write = source_write.with_annotation(live.source, FETCH_REQUEST, request)
+    for write in (source_write, component_write):
         await send_write(cluster, write, dryRun="All")
-    await send_write(cluster, writes[0])
+    await send_write(cluster, source_write)
     return await send_write(cluster, component_write)
 
 
 async def _write_with_blueprint(
-    bundle: Bundle,
-    namespace: str,
-    cluster: CommandClient,
-    blueprint: Raw | None,
-    component: Raw | None,
-    component_write: WriteRequest,
-    notify: Notify,
+    bundle: Bundle, live: LiveDeployment, cluster: CommandClient, component_write: WriteRequest, notify: Notify
 ) -> Raw:
+    namespace, blueprint, component = live
     desired = bundle.objects(namespace)[0]
     files_write = build_write(collection_path(BLUEPRINT, namespace), desired, blueprint, _BLUEPRINT_FIELDS)
     if bundle.secret_files:  # kubectl apply has left a copy of the earlier files in this annotation
-        files_write = files_write.with_metadata(blueprint, "annotations", _LAST_APPLIED, None)
+        files_write = files_write.with_annotation(blueprint, LAST_APPLIED, None)
     for write in (files_write, component_write):
         await send_write(cluster, write, dryRun="All")
     secret_writer = _FilesSecretWriter(bundle, namespace, cluster)

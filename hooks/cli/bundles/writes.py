@@ -37,16 +37,17 @@ class WriteRequest(NamedTuple):
     content: Raw | list[Raw]
     """A new object, or the JSON patch for an existing object."""
 
-    def with_metadata(self, live: Raw | None, part: str, key: str, value: str | None) -> "WriteRequest":
-        """Returns a patch that also sets or removes a label or an annotation. A create is returned unchanged."""
-        existing, path = dig(live, "metadata", part) or {}, f"/metadata/{part}/{key.replace('/', '~1')}"
+    def with_annotation(self, live: Raw | None, key: str, value: str | None) -> "WriteRequest":
+        """Returns a patch that also sets or removes an annotation. A create is returned unchanged."""
+        existing = dig(live, "metadata", "annotations") or {}
+        path = f"/metadata/annotations/{key.replace('/', '~1')}"
         if isinstance(self.content, dict) or (value is None and key not in existing):
             return self
         operation: Raw = (
             {"op": "remove", "path": path} if value is None else {"op": "add", "path": path, "value": value}
         )
         if not existing:
-            operation |= {"path": f"/metadata/{part}", "value": {key: value}}
+            operation |= {"path": "/metadata/annotations", "value": {key: value}}
         return self._replace(content=[*self.content, operation])
 
 

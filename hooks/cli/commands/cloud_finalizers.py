@@ -50,13 +50,19 @@ async def release_all(cluster: CommandClient, kinds: list[Kind], paths: list[tup
     controllers = await _read_controllers(cluster, selected[0] if args.kind else None)
     # Deleting a controller releases all objects of its kind, so it needs that request, and a list of them.
     deletes_controllers = args.all and not args.namespace and not results and not any(operators.values())
-    if deletes_controllers:
-        await _delete_controllers(cluster, controllers, is_applied=args.remove)
+    if deletes_controllers and args.remove:
+        await delete_controllers(cluster, controllers)
+    elif deletes_controllers:
+        for controller in controllers:
+            print(f"CompositeController {meta(controller)['name']}: would be deleted")
     kept = set() if deletes_controllers else {meta(item)["name"] for item in controllers}
     for name, target in targets.items():
         active = () if args.force else tuple(operators[target.kind.names.kind])
         request = target._replace(operators=active, keeps_controller=_controller_name(target.kind) in kept)
-        results[name] = await _release_and_print(cluster, name, request, is_applied=args.remove)
+        results[name] = await release_object(cluster, request, apply=args.remove)
+        print(f"{name}: {results[name].text}")
+        for line in results[name].lines:
+            print(f"  {line}")
     refused = [name for name, result in results.items() if not result.succeeded]
     print(_format_summary(len(results), refused, args.remove))
     if stop := explain_stop(operator for result in results.values() for operator in result.obstacles):
@@ -127,24 +133,6 @@ async def _read_controllers(cluster: CommandClient, kind: Kind | None) -> list[R
     listed = await if_readable(cluster.list_items(CONTROLLERS, slim=True))
     own = [item for item in listed or () if is_in_group(item, ARUBA)]
     return [item for item in own if kind is None or meta(item)["name"] == _controller_name(kind)]
-
-
-async def _delete_controllers(cluster: CommandClient, controllers: list[Raw], *, is_applied: bool) -> None:
-    if is_applied:
-        await delete_controllers(cluster, controllers)
-        return
-    for controller in controllers:
-        print(f"CompositeController {meta(controller)['name']}: would be deleted")
-
-
-async def _release_and_print(
-    cluster: CommandClient, title: str, target: ReleaseTarget, *, is_applied: bool
-) -> ReleaseResult:
-    report = await release_object(cluster, target, apply=is_applied)
-    print(f"{title}: {report.text}")
-    for line in report.lines:
-        print(f"  {line}")
-    return report
 
 
 def _format_summary(count: int, refused: list[str], is_applied: bool) -> str:

@@ -13,6 +13,7 @@ from typing import Any
 
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient, HTTPError
+from hooks.common.kube_types.objects import Raw, with_annotations
 
 SESSION_ANNOTATION = "arubacloud.com/local-session"
 CRDS_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
@@ -21,7 +22,6 @@ MAX_LISTED = 5
 CHECK_TTL = 10.0
 """Seconds for which a successful check of the definitions stays valid."""
 REFUSAL = b'{"error": "the CRDs in this cluster are not from this local session", "hint": "use an empty cluster"}'
-Object = dict[str, Any]
 App = Callable[[Any, Any, Any], Awaitable[None]]
 
 
@@ -42,11 +42,9 @@ class ClusterGuard:
         self._trusted_until = 0.0
         self.session = hashlib.sha256(str(state_dir.absolute()).encode()).hexdigest()[:16]
 
-    def annotate(self, item: Object) -> Object:
+    def annotate(self, item: Raw) -> Raw:
         """Returns the object with the annotation of this session."""
-        metadata = item["metadata"]
-        annotations = {**metadata.get("annotations", {}), SESSION_ANNOTATION: self.session}
-        return {**item, "metadata": {**metadata, "annotations": annotations}}
+        return with_annotations(item, {SESSION_ANNOTATION: self.session})
 
     async def check(self) -> None:
         """Raises `ForeignClusterError` if the cluster contains foreign objects, and names the first of them."""
@@ -77,15 +75,15 @@ class ClusterGuard:
                     found.append(f"{spec['names']['kind']} {meta.get('namespace')}/{meta['name']}")
         return found
 
-    async def _list(self, path: str) -> list[Object]:
+    async def _list(self, path: str) -> list[Raw]:
         response = await self._kube.get(path)
         if response.status_code == 404:
             return []
         response.raise_for_status()
-        items: list[Object] = response.json().get("items", [])
+        items: list[Raw] = response.json().get("items", [])
         return items
 
-    def _is_ours(self, item: Object) -> bool:
+    def _is_ours(self, item: Raw) -> bool:
         return bool((item["metadata"].get("annotations") or {}).get(SESSION_ANNOTATION) == self.session)
 
     def wrap(self, app: App) -> App:

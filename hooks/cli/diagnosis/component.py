@@ -14,14 +14,7 @@ from hooks.cli.diagnosis.diagnosis import (
     unreadable_diagnosis,
 )
 from hooks.cli.diagnosis.unseen_inputs import find_unseen_inputs
-from hooks.cli.objects.inventory import (
-    InventoryEntry,
-    dependencies_of,
-    inventory_of,
-    local_entries,
-    source_of,
-    summary_of,
-)
+from hooks.cli.objects.inventory import InventoryEntry, inventory_of, local_entries, source_of, summary_of
 from hooks.cli.objects.keys import AnyKey, RemoteKey, advise_command, display_order, is_component, without_cluster
 from hooks.cli.objects.views import ObjectView, parse_object
 from hooks.cli.remedies import EXPLAIN, RECONCILE
@@ -31,7 +24,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.common.text import capitalize, list_first
 from hooks.component.model.component import Component, keeps_history, read_component
-from hooks.component.model.dependencies import unmet_reason
+from hooks.component.model.dependencies import dependency_names, unmet_reason
 from hooks.component.model.health_checks import rules_of
 from hooks.component.model.kinds import DAEMON_SET, JOB
 from hooks.component.model.messages import without_advice
@@ -196,7 +189,7 @@ async def _outdated_daemon_sets(context: SearchContext, obj: ObjectView) -> list
 
 async def _dependency_causes(context: SearchContext, obj: ObjectView) -> list[Cause]:
     causes: list[Cause] = []
-    for key in dependencies_of(obj):
+    for key in dependency_names(obj.raw):
         try:
             found = await context.reader.get(key)
         except RequestFailed as error:
@@ -217,7 +210,7 @@ async def _deletion_blockers(context: SearchContext, obj: ObjectView) -> list[Ca
     causes: list[Cause] = []
     for key in (key for key in obj.message.objects if is_component(key) and key != obj.key):
         other = await if_readable(context.reader.get_view(key))
-        if other and obj.key in dependencies_of(other):
+        if other and obj.key in dependency_names(other.raw):
             steps = Message("", (remedies.DROP_DEPENDENCY.advise(other.subject, dependency=obj.key.name),))
             message = Message(f"It depends on {obj.key}, which is deleted only after it.")
             blocker = diagnosis_of(other, steps, [])._replace(message=message)

@@ -3,9 +3,9 @@
 from datetime import datetime, timedelta
 
 from hooks.cli.diagnosis.diagnosis import Diagnosis, SearchContext
-from hooks.cli.objects.views import ObjectView
+from hooks.cli.objects.views import ObjectView, write_times
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import if_readable
 from hooks.common.text import one_line
 from hooks.common.times import parse_time
@@ -36,15 +36,9 @@ def _current_error(obj: ObjectView, events: list[Raw], now: datetime) -> Raw | N
     if last is None or (seen_at := parse_time(event_time(last))) is None:
         return None
     # The last step of a deletion writes the status, and then fails to remove the finalizer.
-    written_at = _last_status_change(obj.raw)
+    written_at = max(write_times(obj.raw, "status"), default=None)
     if written_at and (written_at.replace(microsecond=0) > seen_at or (written_at >= seen_at and not obj.deleting)):
         return None
     failures = min(sum(event.get("count") or 1 for event in errors), _MAX_DOUBLINGS)
     lifetime = MAX_LIFETIME if obj.deleting else min(max(FIRST_RETRY * 2 ** (failures + 1), MIN_LIFETIME), MAX_LIFETIME)
     return last if now <= seen_at + lifetime else None
-
-
-def _last_status_change(raw: Raw) -> datetime | None:
-    entries = dig(raw, "metadata", "managedFields") or ()
-    times = [entry.get("time") for entry in entries if entry.get("subresource") == "status"]
-    return max(filter(None, map(parse_time, times)), default=None)

@@ -97,16 +97,12 @@ async def read_sources(
             f"no ConfigMap or Secret {' or '.join(default_names)} in {namespace}", "pass their namespace as --namespace"
         )
         return None, findings or [not_found]
-    unreadable = {_setting_key(name.removeprefix(prefix)) for name in references}
+    unreadable = {name.removeprefix(prefix).lower().replace("_", "-") for name in references}
     if secret_unreadable:
         unreadable |= {"client-id", "client-secret"}
     origin = ", ".join(read_names) or str(workload)
     sources = SettingsSources(data["ConfigMap"], data["Secret"], environ, frozenset(unreadable), origin, tuple(unread))
     return sources, findings
-
-
-def _setting_key(variable: str) -> str:
-    return variable.lower().replace("_", "-")
 
 
 def _decode_data(raw: Mapping[str, Any]) -> dict[str, str]:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from difflib import get_close_matches
 
 from hooks.cli import remedies
-from hooks.cli.connection.cluster import CommandClient, meta, patch_existing
+from hooks.cli.connection.cluster import CommandClient, meta, patch_existing, resource_path
 from hooks.cli.installation.setup.detection import runs_local_mode
 from hooks.cli.installation.setup.remedies import RUN_BOTH_LOCALLY
 from hooks.cli.objects.object_client import FIELD_MANAGER, CommandError, require
@@ -16,9 +16,6 @@ from hooks.component.model.component import Component, read_component
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.resources import COMPONENT
-from hooks.kube.transport import path_of
-
-COMPONENT_API = f"/apis/{COMPONENT.api_version}"
 
 
 def is_component_kind(word: str) -> bool:
@@ -27,7 +24,7 @@ def is_component_kind(word: str) -> bool:
 
 
 def component_path(namespace: str, name: str | None = None) -> str:
-    return path_of(COMPONENT_API, COMPONENT.plural, namespace, name)
+    return resource_path(COMPONENT, namespace, name)
 
 
 def parse_component_name(arguments: Sequence[str], *, must_be_valid: bool = False) -> str:

@@ -1,4 +1,4 @@
-"""Reads what a Component says about other objects: its source, its dependencies and its inventory. No I/O."""
+"""Reads what a Component says about other objects: its source and its inventory. No I/O."""
 
 from typing import NamedTuple
 
@@ -7,7 +7,6 @@ from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.model.dependencies import dependency_names
 from hooks.component.model.names import LOCAL
 from hooks.component.model.status import HookResult, Phase, Readiness
 from hooks.component.sources.registry import SOURCE_TYPES
@@ -68,10 +67,6 @@ def summary_of(component: ObjectView) -> str:
     """Returns what the message of a Component says besides the state of its objects."""
     waits = dig(component.raw, "status", "waits")
     return str(waits.get("summary") or "") if waits else component.message.cause
-
-
-def dependencies_of(component: ObjectView) -> list[Key]:
-    return dependency_names(component.raw)
 
 
 def source_of(component: ObjectView) -> Key | None:

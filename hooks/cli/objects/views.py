@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
+from datetime import datetime
 from typing import NamedTuple
 
 from hooks.aruba.model.annotations import SUSPEND
@@ -18,8 +19,9 @@ from hooks.common.advice import Advice, Message, Subject, Tool
 from hooks.common.advice.details import read_message
 from hooks.common.kube_types.conditions import condition_of, conditions_by_type
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.common.kube_types.objects import Raw, dict_at, list_at
 from hooks.common.text import one_line
+from hooks.common.times import parse_time
 from hooks.component.model.keys import component_key
 from hooks.component.model.source_revisions import SourceRevisions, source_revisions
 from hooks.component.model.status import Reason as ComponentReason
@@ -180,6 +182,13 @@ def message_of(raw: Raw) -> Message:
     ready = condition_of(status, "Ready")
     text = status.get("message") if "phase" in status else ready.get("message") or status.get("message")
     return read_message(status, str(text or ""))
+
+
+def write_times(raw: Raw, subresource: str) -> list[datetime]:
+    """Returns when each field manager last wrote a subresource, or for an empty name, the object itself."""
+    entries = list_at(raw, "metadata", "managedFields")
+    times = (parse_time(entry.get("time")) for entry in entries if entry.get("subresource", "") == subresource)
+    return [time for time in times if time]
 
 
 def parse_component(raw: Raw) -> ObjectView:

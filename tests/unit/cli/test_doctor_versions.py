@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import json
 import re
-from argparse import Namespace
 from copy import deepcopy
+from pathlib import Path
 
 import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from hooks.cli.commands.doctor import _read_older_crds, _run_checks
+from hooks.cli.commands.doctor import _check_operator_downgrade, _read_older_crds
 from hooks.cli.commands.doctor.downgrade import _schema, check_downgrade
 from hooks.cli.connection.cluster import CommandClient
 from tests.support.pages import REPO_ROOT
@@ -102,10 +102,11 @@ def older_release(tmp_path_factory):
 )
 async def test_a_downgrade_is_checked_for_both_operators(older_release, folder, levels) -> None:
     older = _read_older_crds(str(older_release / folder))
-    both, args = ["aruba", "component"], Namespace(back_to=folder or ".")  # --back-to: the older checkout
+    both, checkout = ["aruba", "component"], Path(folder)  # --back-to: the older checkout
     async with InstalledCluster().http_client() as client:
         cluster = CommandClient(client, LoopClock())
-        found = [finding for name in both async for finding in _run_checks(name, both, cluster, client, args, older)]
+        checks = [_check_operator_downgrade(name, both, cluster, older, checkout) for name in both]
+        found = [finding for findings in checks async for finding in findings]
     assert [finding.level for finding in found] == levels
 
 

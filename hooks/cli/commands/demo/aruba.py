@@ -17,7 +17,6 @@ from hooks.cli.commands.demo.harness import (
 from hooks.cli.commands.demo.view import DemoRow, DemoView, Predicate
 from hooks.cli.machine.package import DEMO_FILES
 from hooks.common.clock import Clock, seeded_random
-from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
 
 MANIFESTS = DEMO_FILES / "shop.yaml"
@@ -117,8 +116,7 @@ def all_deleted(endpoints: StackEndpoints) -> Predicate:
     async def is_met(objects: list[Raw]) -> bool:
         if objects:
             return False
-        async with AsyncClient(timeout=30, trust_env=False) as http:
-            return not (await http.get(f"{endpoints.admin}/state")).json()["resources"]
+        return not (await endpoints.read_admin("state"))["resources"]
 
     return is_met
 

@@ -11,7 +11,7 @@ from collections.abc import AsyncIterator, Iterable, Mapping
 from contextlib import asynccontextmanager
 from itertools import combinations
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from hooks.cli.machine.package import PACKAGE
 from hooks.common.clock import Clock, Polling
@@ -44,6 +44,15 @@ class StackEndpoints(NamedTuple):
     metrics: str
     admin: str
     """Empty if there is no simulated cloud."""
+
+    async def read_admin(self, path: str) -> Any:
+        """Returns the JSON at a path of the simulated cloud's admin API."""
+        async with AsyncClient(timeout=30, trust_env=False) as http:
+            return (await http.get(f"{self.admin}/{path}")).json()
+
+    async def read_api_calls(self) -> list[Raw]:
+        """Returns the calls that the simulated cloud has recorded, without the logins."""
+        return [call for call in await self.read_admin("calls") if "/openid-connect/" not in call["path"]]
 
 
 @asynccontextmanager
@@ -149,10 +158,8 @@ class RunStatistics(NamedTuple):
 
 async def fetch_statistics(endpoints: StackEndpoints) -> RunStatistics:
     """Counts the calls and resources that the cloud recorded, deleted ones included."""
-    async with AsyncClient(timeout=30, trust_env=False) as http:
-        calls = (await http.get(f"{endpoints.admin}/calls")).json()
-        state = (await http.get(f"{endpoints.admin}/state", params={"all": "1"})).json()["resources"]
-    api_calls = [call for call in calls if "/openid-connect/" not in call["path"]]
+    api_calls = await endpoints.read_api_calls()
+    state = (await endpoints.read_admin("state?all=1"))["resources"]
     writes = [call for call in api_calls if call["method"] != "GET"]
     return RunStatistics(
         Counter(call["method"] for call in api_calls),

@@ -12,7 +12,6 @@ from hooks.cli.commands.demo.view import WAIT_TIMEOUT, DemoRow, DemoView
 from hooks.cli.machine.package import DEMO_FILES
 from hooks.cli.usage.options import BOTH
 from hooks.common.clock import Clock, Polling
-from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
 
 MANIFESTS = DEMO_FILES / "platform.yaml"
@@ -109,10 +108,9 @@ async def _check_ready(objects: list[Raw], kubectl: Kubectl, remote: Kubectl, en
 
 
 async def _check_password(kubectl: Kubectl, remote: Kubectl, endpoints: StackEndpoints) -> None:
-    async with AsyncClient(timeout=30, trust_env=False) as http:
-        resources = (await http.get(f"{endpoints.admin}/state")).json()["resources"]
-        user = next(item["id"] for item in resources if item["kind"] == "DBaaSUser")
-        in_cloud = (await http.get(f"{endpoints.admin}/resources/{user}/password")).json()["password"]
+    resources = (await endpoints.read_admin("state"))["resources"]
+    user = next(item["id"] for item in resources if item["kind"] == "DBaaSUser")
+    in_cloud = (await endpoints.read_admin(f"resources/{user}/password"))["password"]
     expected, actual = await _read_secret(kubectl, "shop-password"), await _read_secret(remote, "database")
     if not expected["password"] == in_cloud == actual["password"]:
         raise DemoFailed("the Secret shop-password, the database and the application do not have the same password")

@@ -132,12 +132,9 @@ async def _read_status(kubectl: Kubectl, name: str) -> Raw:
 
 
 async def _fetch_calls(endpoints: StackEndpoints) -> list[CloudCall]:
-    async with AsyncClient(timeout=30, trust_env=False) as http:
-        rows = (await http.get(f"{endpoints.admin}/calls")).json()
-    calls = [row for row in rows if "/openid-connect/" not in row["path"]]
     return [
         CloudCall(str(row["clientId"]), _project_in_path(row["path"]), row["method"], row["status"] or 0)
-        for row in calls
+        for row in await endpoints.read_api_calls()
     ]
 
 

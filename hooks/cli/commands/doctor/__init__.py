@@ -19,7 +19,7 @@ from hooks.cli.checkout.inputs import read_named_files
 from hooks.cli.commands.doctor.downgrade import check_downgrade, shares_any_crd
 from hooks.cli.commands.doctor.downgrade_values import check_dropped_values
 from hooks.cli.commands.doctor.installation import check_any_is_installed, check_may_read_installation
-from hooks.cli.connection.cluster import ARUBA_API, CommandClient, with_cluster
+from hooks.cli.connection.cluster import CommandClient, with_cluster
 from hooks.cli.connection.cluster_flags import with_cluster_flags
 from hooks.cli.inspection.finding import Finding, Level, skip, warn
 from hooks.cli.installation.operators import CHARTS
@@ -32,7 +32,7 @@ from hooks.common.http.clients import outbound_client
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import read_objects
 from hooks.common.parsing.errors import InvalidFileError
-from hooks.kube.transport import path_of
+from hooks.component.model.names import OBJECT_NAME
 
 CRD_FOLDERS = ("crds", "component-operator/crds")
 """Where a checkout has the CRDs of each operator."""
@@ -59,9 +59,7 @@ def run(args: Namespace) -> int:
             print(_summarize(counts))
         return int(Level.FAIL in counts)
 
-    try:
-        path_of(ARUBA_API, "projects", args.namespace)
-    except ValueError:
+    if args.namespace and not OBJECT_NAME.fullmatch(args.namespace):
         return report_failure("doctor", f"--namespace {args.namespace!r} is not a valid namespace name")
     try:
         older_crds = _read_older_crds(args.back_to) if args.back_to else []
@@ -86,7 +84,11 @@ async def _run_all_checks(
         for name in operators:
             if args.output == "text" and len(operators) > 1:
                 print(f"--operator {name}")
-            async for finding in _run_checks(name, operators, cluster, http, args, older_crds):
+            if args.back_to:
+                findings = _check_operator_downgrade(name, operators, cluster, older_crds, Path(args.back_to))
+            else:
+                findings = _import_checks(name).check_operator(cluster, http, args.namespace)
+            async for finding in findings:
                 if finding not in seen or finding.level in (Level.OK, Level.SKIP):  # both may share a Metacontroller
                     yield name, finding
                 seen.add(finding)
@@ -130,19 +132,6 @@ def _read_older_crds(name: str) -> list[Raw]:
     roots = [str(Path(name, folder)) for folder in CRD_FOLDERS if Path(name, folder).is_dir()] or [name]
     folders = [*roots, *(str(Path(root, group)) for root in roots for group in GROUPS if Path(root, group).is_dir())]
     return [item for _, item in read_objects(read_named_files(folders, skipped.append), skipped.append)]
-
-
-def _run_checks(
-    operator: str,
-    operators: list[str],
-    cluster: CommandClient,
-    http: AsyncClient,
-    args: Namespace,
-    older_crds: list[Raw],
-) -> AsyncIterator[Finding]:
-    if args.back_to:
-        return _check_operator_downgrade(operator, operators, cluster, older_crds, Path(args.back_to))
-    return _import_checks(operator).check_operator(cluster, http, args.namespace)
 
 
 async def _check_operator_downgrade(

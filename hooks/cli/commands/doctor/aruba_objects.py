@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
+from hooks.aruba.model.annotations import go_finalizer
 from hooks.aruba.model.catalog import Catalog
-from hooks.aruba.model.phases import GROUP
 from hooks.cli.commands.doctor.progress import check_progress
 from hooks.cli.connection.cluster import CommandClient, meta, path_name
 from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
@@ -13,8 +13,8 @@ from hooks.cli.installation.setup.steps import scale
 from hooks.cli.installation.workloads import Workload, find_predecessors
 from hooks.cli.remedies import EXPLAIN
 from hooks.common.advice import Subject
-from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.conditions import has_condition, ready_condition
+from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 
 MAX_NAMED = 3
@@ -42,15 +42,14 @@ async def check_objects(cluster: CommandClient, catalog: Catalog) -> ObjectRepor
             unread[kind] = not_checked(f"{kind} objects", items)
         else:
             counts[kind] = len(items or ())
-        finalizer = f"{catalog[kind].names.singular}.{GROUP}/finalizer"
+        finalizer = go_finalizer(catalog[kind].names.singular)
         for item in items if isinstance(items, list) else ():
             name = f"{kind} {path_name(item)}"
             by_name[name] = item
-            conditions = conditions_by_type(dig(item, "status", "conditions"))
             with_go_finalizer += [name] if finalizer in (meta(item).get("finalizers") or ()) else []
-            if dig(conditions, "Stalled", "status") == "True":
+            if has_condition(item, "Stalled"):
                 stalled[name] = Subject.of("", kind, meta(item))
-            if dig(conditions, "Ready", "reason") in ("CredentialsUnavailable", "Forbidden"):
+            if ready_condition(item).get("reason") in ("CredentialsUnavailable", "Forbidden"):
                 no_login[name] = Subject.of("", kind, meta(item))
     problems = [*check_progress(by_name, cluster.now()), *_summarize(stalled, no_login)]
     healthy = [ok(f"objects: {len(by_name)}, none stalled")] if counts else []

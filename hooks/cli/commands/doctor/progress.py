@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 
 from hooks.cli.connection.cluster import meta
 from hooks.cli.inspection.finding import Finding, Level
+from hooks.cli.objects.views import write_times
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
@@ -25,7 +26,7 @@ def check_progress(objects: Mapping[str, Raw], now: datetime) -> list[Finding]:
         return []
     longest = waits[waiting[0]]
     message = f"no status for the last change of {list_first(waiting)}, for up to {longest.total_seconds():.0f} s"
-    status_times = (time for raw in objects.values() for time in _write_times(raw, "status"))
+    status_times = (time for raw in objects.values() for time in write_times(raw, "status"))
     if longest >= FAIL_AFTER and not any(now - time < FAIL_AFTER for time in status_times):
         return [Finding(Level.FAIL, f"nothing is being reconciled: {message}", topic=TOPIC)]
     return [Finding(Level.WARN, message, ("the operator may be busy, so act only if this persists",), TOPIC)]
@@ -39,9 +40,4 @@ def _waiting_since(raw: Raw) -> datetime | None:
     if is_handled and dig(raw, "status", "observedGeneration") == meta(raw).get("generation"):
         return None
     times = (parse_time(meta(raw).get(field)) for field in ("creationTimestamp", "deletionTimestamp"))
-    return max((*_write_times(raw, ""), *filter(None, times)), default=None)
-
-
-def _write_times(raw: Raw, subresource: str) -> list[datetime]:
-    entries = (entry for entry in meta(raw).get("managedFields") or () if entry.get("subresource", "") == subresource)
-    return [time for entry in entries if (time := parse_time(entry.get("time")))]
+    return max((*write_times(raw, ""), *filter(None, times)), default=None)

@@ -18,7 +18,7 @@ from hooks.cli.commands.graph.drawing import (
 )
 from hooks.cli.objects.arguments import run_with_objects
 from hooks.cli.objects.cached_reader import CachedReader
-from hooks.cli.objects.inventory import dependencies_of, inventory_of, source_of
+from hooks.cli.objects.inventory import inventory_of, source_of
 from hooks.cli.objects.keys import AnyKey, display_order, is_component
 from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.objects.views import ObjectView
@@ -27,6 +27,7 @@ from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import RequestFailed
+from hooks.component.model.dependencies import dependency_names
 
 
 def run(args: Namespace) -> int:
@@ -85,7 +86,7 @@ def _phase(key: Key, item: Raw) -> str:
 
 def _reference_edges(obj: ObjectView) -> Iterator[GraphEdge]:
     if is_component(obj.key):
-        yield from (GraphEdge(obj.key, other, "dependency") for other in dependencies_of(obj) if other != obj.key)
+        yield from (GraphEdge(obj.key, other, "dependency") for other in dependency_names(obj.raw) if other != obj.key)
         yield from (GraphEdge(obj.key, other, "source") for other in (source_of(obj),) if other)
     for field, other in obj.references:
         if other == obj.owner:

@@ -8,11 +8,11 @@ from collections.abc import Iterable, Sequence
 
 from hooks.aruba.model.marks import SECRETS_ROLE
 from hooks.cli.connection.cluster import CommandClient, path_name
+from hooks.cli.inspection.rbac import RBAC_GROUP
 from hooks.cli.installation.releases import api
+from hooks.cli.installation.webhooks import belongs_to_webhooks
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw, dig
-
-_RBAC = "rbac.authorization.k8s.io"
 
 
 def check_secret_namespaces(namespaces: Iterable[str], protected: Iterable[str]) -> None:
@@ -28,16 +28,12 @@ def access_objects(namespaces: Sequence[str], release_namespace: str, rendered: 
     """Returns each Namespace and its RoleBinding. `rendered` are the objects of the Aruba chart."""
     if not namespaces:
         return []
-    webhooks = next(
-        item
-        for item in rendered
-        if item["kind"] == "Deployment" and dig(item, "metadata", "labels", "app.kubernetes.io/component") == "hooks"
-    )
+    webhooks = next(item for item in rendered if item["kind"] == "Deployment" and belongs_to_webhooks(item))
     account = dig(webhooks, "spec", "template", "spec", "serviceAccountName")
     binding = {
-        "apiVersion": f"{_RBAC}/v1",
+        "apiVersion": f"{RBAC_GROUP}/v1",
         "kind": "RoleBinding",
-        "roleRef": {"apiGroup": _RBAC, "kind": "ClusterRole", "name": SECRETS_ROLE},
+        "roleRef": {"apiGroup": RBAC_GROUP, "kind": "ClusterRole", "name": SECRETS_ROLE},
         "subjects": [{"kind": "ServiceAccount", "name": account, "namespace": release_namespace}],
     }
     return [

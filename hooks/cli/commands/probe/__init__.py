@@ -160,7 +160,7 @@ async def _create_and_clean_up(
     except TimeoutError:
         message = "the time limit was reached. If the step was only slow, raise the limit with --timeout"
         account.steps.fail(ProbeError(message, "the time limit was reached"))
-    await _clean_up(account, findings, session.journal, args.journal, settings, args)
+    await _clean_up(account, findings, session.journal, settings, args)
 
 
 async def _run_trials(session: ProbeSession, args: Namespace, connect: clusters.Connect) -> None:
@@ -203,24 +203,19 @@ async def _continue_cleanup(
         journal = ProbeJournal.load(args.cleanup)
     except (InvalidFileError, OSError) as error:
         return report_failure("probe", str(error))
-    await _clean_up(account, findings, journal, args.cleanup, settings, args)
+    await _clean_up(account, findings, journal, settings, args)
     return 2 if account.steps.failures else 0
 
 
 async def _clean_up(
-    account: AccountReader,
-    findings: ProbeFindings,
-    journal: ProbeJournal,
-    file: Path,
-    settings: Settings,
-    args: Namespace,
+    account: AccountReader, findings: ProbeFindings, journal: ProbeJournal, settings: Settings, args: Namespace
 ) -> None:
     """Deletes the project that a journal names. Removes the journal only if nothing is left."""
     account = account._replace(observers=(findings.check_state,))
     cleanup = ProjectCleanup(account, journal)
     with account.steps.run("delete the project"):
         if await cleanup.run(settings.create_window, _time_limit(args)):
-            file.unlink()  # noqa: ASYNC240
+            (args.cleanup or args.journal).unlink()
     for line in cleanup.describe_leftovers() or ["nothing"]:
         _log(f"left: {line}")
 

@@ -10,7 +10,7 @@ from hooks.cli.commands.reconcile.retries import SourceRetries
 from hooks.cli.commands.reconcile.verdict import Unfinished, attempted_revision, check_attempt, check_result
 from hooks.cli.components.fetching import SourceState
 from hooks.cli.connection.cluster_flags import for_cluster
-from hooks.cli.objects.inventory import dependencies_of, inventory_of, local_entries, source_of
+from hooks.cli.objects.inventory import inventory_of, local_entries, source_of
 from hooks.cli.objects.keys import is_component
 from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.objects.views import ObjectView, parse_component
@@ -19,6 +19,7 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import RequestFailed
+from hooks.component.model.dependencies import dependency_names
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.parents import follows_same_source, has_rendered, has_written, is_pinned, parent_of
 from hooks.component.model.source_revisions import matches_revision, short_revision
@@ -134,7 +135,7 @@ class ResultWaiter:
         """Returns the children that have their new spec, and the dependencies if the Component may wait for them."""
         children = (entry for entry in inventory_of(obj) if is_component(entry.key) and has_rendered(obj.raw))
         current = [entry.key for entry in children if entry.started and not entry.is_dropped]
-        return [*current, *(dependencies_of(obj) if obj.phase == State.PENDING else ())]
+        return [*current, *(dependency_names(obj.raw) if obj.phase == State.PENDING else ())]
 
     def _check_replaced(self, root: ObjectView) -> Unfinished | None:
         attempted = attempted_revision(root)

@@ -29,10 +29,7 @@ class ActiveOperator(NamedTuple):
 
 def explain_stop(operators: Iterable[ActiveOperator]) -> Message:
     """Returns how to stop these operators."""
-    steps: list[Step] = []
-    for operator in operators:
-        if operator.stop not in steps:
-            steps.append(operator.stop)
+    steps = dict.fromkeys(operator.stop for operator in operators)
     texts = (capitalize(step) for step in steps if isinstance(step, str))
     return Message(". ".join(texts), tuple(step for step in steps if not isinstance(step, str)))
 
