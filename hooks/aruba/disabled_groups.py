@@ -8,7 +8,7 @@ from collections.abc import Collection
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.common.deadline import own_deadline
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import if_readable
 from hooks.kube.own_kinds import OwnKinds
 
 TIMEOUT = 5.0
@@ -29,8 +29,5 @@ async def find_groups_in_use(catalog: Catalog, enabled: Collection[str], kube: O
 
 
 async def _is_in_use(kind: Kind, kube: OwnKinds) -> bool:
-    try:
-        listed = await kube.list_objects(kind.names.plural, "")
-    except RequestFailed:
-        return False
-    return any((item.get("status") or {}).get("phase") for item in listed)
+    listed = await if_readable(kube.list_objects(kind.names.plural, ""))
+    return any((item.get("status") or {}).get("phase") for item in listed or ())

@@ -4,7 +4,6 @@ If the reply to the fence shows that the operator's clock was wrong by more than
 corrects the mark instead.
 """
 
-from contextlib import suppress
 from datetime import datetime, timedelta
 
 from hooks.aruba.engine.act import confidential, requests
@@ -50,7 +49,7 @@ from hooks.aruba.model.replaced import Replaced, mark_replaced
 from hooks.aruba.model.sent import AttachmentRecord, mark_attachments
 from hooks.aruba.model.wire import Call
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import RequestFailed, Stale
+from hooks.common.kube_types.results import RequestFailed, Stale, if_readable
 from hooks.common.reconcile.fencing import SchemaChanged, check_fresh, patch_if_fresh
 from hooks.common.times import format_time
 
@@ -196,11 +195,10 @@ async def _record_overwrite(assessment: Assessment, ports: Ports) -> Stale | Non
 async def _check_not_in_use(assessment: Assessment, used_ids: set[str], ports: Ports) -> Failure | Stale | None:
     """Checks that no other resource uses these IDs. In a stale call, the user may be our own new resource."""
     conflict = await check_exclusive_use(assessment, used_ids, ports)
-    plural = assessment.kind.names.plural
-    with suppress(RequestFailed):
-        if conflict and isinstance(stale := await check_fresh(ports.kube, plural, assessment.parent), Stale):
-            return stale
-    return conflict
+    if conflict is None:
+        return None
+    stale = await if_readable(check_fresh(ports.kube, assessment.kind.names.plural, assessment.parent))
+    return stale if isinstance(stale, Stale) else conflict
 
 
 def _initial_attachments(assessment: Assessment) -> dict[str, AttachmentRecord]:

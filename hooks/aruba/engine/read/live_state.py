@@ -5,7 +5,6 @@ tenant. During a deletion it also lacks the referenced objects.
 """
 
 from collections.abc import Iterator, Mapping
-from contextlib import suppress
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
@@ -24,7 +23,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references, omitted
 from hooks.aruba.model.phases import API_VERSION
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, if_readable
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.requests import Parent, Related, SyncCall
 
@@ -127,7 +126,7 @@ async def read_deletion_state(
     """
     try:
         state = await _read_policies(kind, parent, state, kube)
-        if state.failure or state.crd_deleting or state.move.handed_over:
+        if state.crd_deleting or state.move.handed_over:
             return state
         return state._replace(owners=await read_ancestors(kind, catalog, parent, state.own_namespace, kube))
     except RequestFailed as error:
@@ -137,15 +136,14 @@ async def read_deletion_state(
 async def _read_policies(kind: Kind, parent: Parent, state: LiveState, kube: KubePort) -> LiveState:
     own_policy = own_deletion_policy(parent.metadata)
     if own_policy == "orphan":
-        with suppress(RequestFailed):
-            state = state._replace(crd_deleting=await kube.is_crd_deleting(kind.names.plural))
-        return state
+        crd_deleting = await if_readable(kube.is_crd_deleting(kind.names.plural))
+        return state._replace(crd_deleting=bool(crd_deleting))
     if own_policy != "delete" and await kube.is_crd_deleting(kind.names.plural):
         return state._replace(crd_deleting=True)
     name = parent.metadata.namespace or ""
     namespace = await kube.get_namespace(name)
     if namespace is None:
-        return state._replace(failure=KubeFailure(f"the Namespace {name} is not found"))
+        raise RequestFailed(KubeFailure(f"the Namespace {name} is not found"))
     return state._replace(own_namespace=namespace)
 
 
@@ -157,9 +155,9 @@ async def _read_locating_references(
     for field, ref in named_references(kind, parent.spec, parent.metadata.namespace):
         if field.name in fields:
             plural = catalog[field.target_kind].names.plural
-            with suppress(RequestFailed):  # it then counts as missing, so the resource cannot be located yet
-                if (raw := await kube.get_object(plural, ref.namespace, ref.name)) is not None:
-                    found.setdefault(f"{field.target_kind}.{API_VERSION}", {})[str(ref)] = raw
+            raw = await if_readable(kube.get_object(plural, ref.namespace, ref.name))
+            if raw is not None:  # an unreadable object counts as missing, so the resource cannot be located yet
+                found.setdefault(f"{field.target_kind}.{API_VERSION}", {})[str(ref)] = raw
     return found
 
 

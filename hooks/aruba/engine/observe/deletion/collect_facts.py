@@ -26,7 +26,7 @@ from hooks.aruba.engine.read.status import History, read_status, recorded_parent
 from hooks.aruba.model.annotations import USED_BY
 from hooks.aruba.model.ports import CloudPort, Ports
 from hooks.common.kube_types.confirmed_data import ConfirmedData, resource_entry
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.common.reconcile.ports import KubePort
 
 
@@ -134,10 +134,8 @@ async def _ids_awaiting_users(ctx: Context, lister: ObjectLister) -> list[str]:
 
     An object whose reference to its owner is broken does not count as a child, but its resource is still inside.
     """
-    try:
-        listed = await lister.list_all(ctx.catalog.children(ctx.kind))
-    except RequestFailed:
-        return []  # they count as somebody else's
+    # If they cannot be listed, they count as somebody else's.
+    listed = await if_readable(lister.list_all(ctx.catalog.children(ctx.kind))) or []
     others = (other for other in listed if other.namespace == ctx.parent.metadata.namespace)
     return [other.id for other in others if other.id and other.deleting and other.reason == "InUse"]
 

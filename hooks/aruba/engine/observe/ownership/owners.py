@@ -38,7 +38,7 @@ from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.resource_status import CREATED
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import raw_at
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.times import parse_time
 
@@ -273,9 +273,8 @@ async def _find_owner(ctx: Context, live: Live, kube: KubePort) -> Owner:
     reported = await read_reported_owner(ctx, live, kube)
     if reported is not None:
         return reported
-    try:
-        listed = await list_others(ctx, kube)
-    except RequestFailed:
+    listed = await if_readable(list_others(ctx, kube))
+    if listed is None:
         return UNKNOWN_OWNER
     return next((other.object_key for other in listed if owns(other, live)), "")
 
@@ -292,11 +291,8 @@ async def find_owners(ctx: Context, observation: Observation, kube: KubePort) ->
         return {live.id.lower(): await _find_owner(ctx, live, kube)}
     reported_conflicts = ctx.previous.name_conflicts
     rows = [row for row in observation.name_conflicts or () if not any(row.id in text for text in reported_conflicts)]
-    try:
-        listed = await list_others(ctx, kube) if rows else []
-    except RequestFailed:
-        return {}
-    return {row.id.lower(): other.object_key for row in rows for other in listed if owns(other, row)}
+    listed = await if_readable(list_others(ctx, kube)) if rows else None
+    return {row.id.lower(): other.object_key for row in rows for other in listed or () if owns(other, row)}
 
 
 async def check_no_rival(ctx: Context, live: Live, kube: KubePort) -> Failure | None:
