@@ -184,9 +184,10 @@ async def _find_reference(copy: OtherObject, catalog: Catalog, kube: KubePort) -
     if found := await search.users(copy, user_kinds) or await search.children([copy], child_kinds, only_blocking=True):
         return found[0]
     for kind in (*user_kinds, *child_kinds):
-        nearby = await kube.list_in_namespace(kind.names.plural, copy.namespace, "")
-        if waiting := [other for raw in nearby if _waits_for(other := wrap_object(kind, raw), copy)]:
-            return waiting[0]
+        for raw in await kube.list_in_namespace(kind.names.plural, copy.namespace, ""):
+            other = wrap_object(kind, raw)
+            if not other.id and other.has_reference_to(copy):
+                return other
     return None
 
 
@@ -206,11 +207,6 @@ async def _find_increment(copy: ScheduledCopy, facts: ScheduleFacts, kube: KubeP
             created = other.created_in_cloud or parse_time(other.metadata.get("creationTimestamp"))
             links[ChainLink(other.uid, created, other.spec.get(field) == incremental, other.ready)] = other
     return next((links[link] for link in later_increments(copy.object.uid, links)), None)
-
-
-def _waits_for(other: OtherObject, copy: OtherObject) -> bool:
-    fields = (field.name for field in other.kind.references if field.target_kind == str(copy.kind))
-    return not other.id and any(other.refers_to(field, *copy.key) for field in fields)
 
 
 async def _read_object(kind: Kind, namespace: str, name: str, kube: KubePort) -> OtherObject:

@@ -1,6 +1,6 @@
 """Reads the policies that are in force for other objects."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
@@ -14,15 +14,12 @@ from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.requests import Parent
 
 
-async def read_namespace_annotations(objects: Sequence[OtherObject], kube: KubePort) -> dict[str, Mapping[str, str]]:
-    """Returns the annotations of the Namespaces that these objects are in."""
+async def read_policies_of(ctx: Context, objects: Sequence[OtherObject], kube: KubePort) -> dict[OtherObject, Policies]:
+    """Returns the policies in force for each object. It reads each of their Namespaces once."""
     names = sorted({other.namespace for other in objects})
-    return {name: namespace_annotations(await kube.get_namespace(name)) for name in names}
-
-
-def policies_of(ctx: Context, other: OtherObject, namespaces: Mapping[str, Mapping[str, str]]) -> Policies:
-    """Returns the policies in force for another object."""
-    return read_policies(other.meta, namespaces.get(other.namespace, {}), ctx.settings.default_policies)
+    namespaces = {name: namespace_annotations(await kube.get_namespace(name)) for name in names}
+    defaults = ctx.settings.default_policies
+    return {other: read_policies(other.meta, namespaces[other.namespace], defaults) for other in objects}
 
 
 def as_parent(other: OtherObject) -> Parent:

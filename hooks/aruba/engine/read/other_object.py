@@ -295,6 +295,15 @@ class OtherObject:
         references = value if isinstance(value, list) else [value]
         return any(isinstance(r, dict) and (r.get("namespace"), r.get("name")) == (namespace, name) for r in references)
 
+    def leads_to(self, field: str, target: OtherObject) -> bool:
+        """Whether this field of its spec names the target, under its name before or after a rename."""
+        return any(self.refers_to(field, *name) for name in (target.key, target.moved_from) if name)
+
+    def has_reference_to(self, target: OtherObject) -> bool:
+        """Whether any reference in its spec has the present name of the target."""
+        fields = (field for field in self.kind.references if field.target_kind == str(target.kind))
+        return any(self.refers_to(field.name, *target.key) for field in fields)
+
 
 def wrap_object(kind: Kind, raw: Raw) -> OtherObject:
     """Wraps an object that Kubernetes returned."""

@@ -42,8 +42,7 @@ class RelativeFilter(NamedTuple):
         """Whether the child's spec names another owner, into which its resource follows."""
         if child.kind.owner is None or not child.kind.replace.follows_owner or child.deleting:
             return False
-        names = filter(None, (self.target.key, self.target.moved_from))
-        return not any(child.refers_to(child.kind.owner.name, *name) for name in names)
+        return not child.leads_to(child.kind.owner.name, self.target)
 
     def may_block(self, child: OtherObject) -> bool:
         """Whether a child may block the deletion, with a policy or by not being deleted."""
@@ -60,8 +59,7 @@ class RelativeFilter(NamedTuple):
             return True  # until the status records it, the object's label is the claim
         if (other.id or other.status.get("resize")) and self.target.id.lower() in other.recorded_ids(field):
             return True
-        names = filter(None, (self.target.key, self.target.moved_from))
-        return any(other.refers_to(field.name, *name) for name in names)
+        return other.leads_to(field.name, self.target)
 
     def _may_have_resource(self, other: OtherObject) -> bool:
         """Whether the status has an ID or a resize, or a create request may have been sent.

@@ -146,8 +146,7 @@ def _check_shared_values(kind: Kind, spec: Raw, others: list[OtherObject]) -> It
 
 def _leads_to(other: OtherObject, field: FieldSpec, target: OtherObject) -> bool:
     """Whether the same field of another object leads to `target`, under its name before or after a rename."""
-    names = filter(None, (target.key, target.moved_from))
-    return target.id.lower() in other.recorded_ids(field) or any(other.refers_to(field.name, *name) for name in names)
+    return target.id.lower() in other.recorded_ids(field) or other.leads_to(field.name, target)
 
 
 def _check_within(kind: Kind, references: ResolvedRefs) -> Iterator[Violation]:

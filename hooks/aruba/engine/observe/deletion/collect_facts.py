@@ -19,7 +19,7 @@ from hooks.aruba.engine.observe.deletion.leftovers import find_leftovers, find_p
 from hooks.aruba.engine.observe.deletion.tree import ObjectLister, read_tree
 from hooks.aruba.engine.observe.deletion.unmanaged import UnmanagedContents, find_unmanaged
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
-from hooks.aruba.engine.observe.other_policies import as_parent, policies_of, read_namespace_annotations
+from hooks.aruba.engine.observe.other_policies import as_parent, read_policies_of
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.status import History, read_status, recorded_parents
@@ -83,9 +83,8 @@ def _keeps_referring(user: OtherObject, used: OtherObject) -> bool:
 
     A copy cannot be detached from its source.
     """
-    names = (used.key, used.moved_from or used.key)
     fields = user.kind.uses(str(used.kind))
-    is_named = any(user.refers_to(field.name, *name) for field in fields for name in names)
+    is_named = any(user.leads_to(field.name, used) for field in fields)
     is_copy = any(field.source for field in fields) and bool(user.is_copy_of(used))
     return not user.deleting and (is_named or is_copy)
 
@@ -96,8 +95,8 @@ async def _drop_foreign_children(ctx: Context, found: Dependents, kube: KubePort
     The admission policies refuse to delete an object that is protected or has the annotation used-by.
     """
     foreign = [child for child in found.children if not ctx.relatives.may_block(child)]
-    namespaces = await read_namespace_annotations(foreign, kube)
-    undeletable = {obj.uid for obj in foreign if policies_of(ctx, obj, namespaces).protected or obj.annotation(USED_BY)}
+    policies = await read_policies_of(ctx, foreign, kube)
+    undeletable = {obj.uid for obj in foreign if policies[obj].protected or obj.annotation(USED_BY)}
     return found._replace(children=tuple(child for child in found.children if child.uid not in undeletable))
 
 

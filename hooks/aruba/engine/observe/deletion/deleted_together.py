@@ -16,7 +16,7 @@ from functools import reduce
 from typing import NamedTuple
 
 from hooks.aruba.engine.observe.deletion.dependents import has_cascade_started
-from hooks.aruba.engine.observe.other_policies import as_parent, policies_of, read_namespace_annotations
+from hooks.aruba.engine.observe.other_policies import as_parent, read_policies_of
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.owners import Ancestor, read_ancestors
@@ -175,8 +175,7 @@ class UserForecast:
             return UserFate.WAITS
         if (ctx.parent.metadata.deletionTimestamp or ctx.now) >= source_deleted_at + ctx.settings.deletion_delay:
             return UserFate.LEAVES
-        namespaces = await read_namespace_annotations([copy], self._kube)
-        policies = policies_of(ctx, copy, namespaces)
+        [policies] = (await read_policies_of(ctx, [copy], self._kube)).values()
         return UserFate.WAITS if policies.protected or policies.suspended or policies.observing else UserFate.LEAVES
 
     async def _is_free_to_begin(self, root: OtherObject) -> bool:

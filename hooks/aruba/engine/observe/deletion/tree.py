@@ -1,6 +1,6 @@
 """Reads from Kubernetes what a deletion affects: descendants, their users, and claims to resources (protocol §9.4)."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from functools import partial
 
 from hooks.aruba.engine.observe.deletion.claimants import CandidateCache, ClaimCandidates, ResourceClaim, find_claims
@@ -13,7 +13,7 @@ from hooks.aruba.engine.observe.deletion.facts import (
     deletion_requested_at,
 )
 from hooks.aruba.engine.observe.observation import Observation
-from hooks.aruba.engine.observe.other_policies import as_parent, is_kept, policies_of, read_namespace_annotations
+from hooks.aruba.engine.observe.other_policies import as_parent, is_kept, read_policies_of
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.moves import follow_rename
 from hooks.aruba.engine.read.other_object import OtherObject, list_kind, read_object
@@ -61,8 +61,8 @@ async def read_tree(
     claims = await _find_tree_claims(ctx, observation, facts, subtree, lister)
     endangered = await _read_endangered(ctx, lister) if facts.deletes_resource and facts.may_exist else ()
     with_sources = await _add_sources(ctx, facts, lister)
-    namespaces = await read_namespace_annotations(dependents.copies, kube)
-    copies = tuple(_build_descendant(ctx, copy, namespaces, ()) for copy in dependents.copies)
+    policies = await read_policies_of(ctx, dependents.copies, kube)
+    copies = tuple(_build_descendant(ctx, copy, policies[copy], ()) for copy in dependents.copies)
     facts = with_sources._replace(descendants=descendants, claims=claims, endangered=endangered, copies=copies)
     return await _forecast_users(ctx, facts, lister) if facts.deletes_children else facts
 
@@ -124,8 +124,8 @@ async def _read_endangered(ctx: Context, lister: ObjectLister) -> tuple[Descenda
             continue
         copy_kinds = [user for user in ctx.catalog.users(kind) if user.source and user.source.to == field.to]
         copies = [copy for copy in await lister.list_all(copy_kinds) if copy.is_copy_of(other)]
-        namespaces = await read_namespace_annotations([other, *copies], kube)
-        used, *of_copies = (_build_descendant(ctx, item, namespaces, ()) for item in (other, *copies))
+        policies = await read_policies_of(ctx, [other, *copies], kube)
+        used, *of_copies = (_build_descendant(ctx, item, policies[item], ()) for item in (other, *copies))
         found += [used, *(copy for copy in of_copies if copy.policies.protected)]
     return tuple(found)
 
@@ -150,7 +150,7 @@ async def _find_tree_claims(
 async def _describe_descendants(
     ctx: Context, root: OtherObject, subtree: Sequence[OtherObject], lister: ObjectLister
 ) -> tuple[Descendant, ...]:
-    namespaces = await read_namespace_annotations(subtree, lister.kube)
+    policies = await read_policies_of(ctx, subtree, lister.kube)
     kinds = {str(other.kind): other.kind for other in subtree}.values()
     user_kinds = list({str(user): user for kind in kinds for user in ctx.catalog.users(kind)}.values())
     tree_uids = {root.uid, *(other.uid for other in subtree)}
@@ -159,7 +159,7 @@ async def _describe_descendants(
     for other in subtree:
         candidates = dict.fromkeys((*users.get(str(other), ()), *users.get(other.id.lower(), ())))
         outside = tuple(filter(RelativeFilter(other).is_user, candidates))
-        described.append(_build_descendant(ctx, other, namespaces, outside))
+        described.append(_build_descendant(ctx, other, policies[other], outside))
     return tuple(described)
 
 
@@ -174,9 +174,9 @@ def _index_by_target(users: Sequence[OtherObject]) -> dict[str, list[OtherObject
 
 
 def _build_descendant(
-    ctx: Context, other: OtherObject, namespaces: Mapping[str, Mapping[str, str]], users: tuple[OtherObject, ...]
+    ctx: Context, other: OtherObject, policies: Policies, users: tuple[OtherObject, ...]
 ) -> Descendant:
-    parent, policies = as_parent(other), policies_of(ctx, other, namespaces)
+    parent = as_parent(other)
     previous, attempt = read_status(parent), create_attempt(parent.metadata)
     manager = ctx.installation.other_manager(other.annotation(INSTALLATION), other.uid, previous.installation)
     had_resource = bool(previous.resource_id or attempt.at) and not other.only_observes

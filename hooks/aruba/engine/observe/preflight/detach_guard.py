@@ -6,7 +6,7 @@ The annotation does not prevent detaching a subnet or a security group, because 
 """
 
 from hooks.aruba.engine.observe.differences.diff import Diff, PendingChange
-from hooks.aruba.engine.observe.other_policies import policies_of, read_namespace_annotations
+from hooks.aruba.engine.observe.other_policies import read_policies_of
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject, list_kind
 from hooks.aruba.engine.read.relative_search import RelativeSearch
@@ -29,11 +29,13 @@ async def block_protected_detach(ctx: Context, diff: Diff, kube: KubePort) -> Di
     for pending in diff.changes:
         field = ctx.kind.by_name[pending.fields[0]]
         detached = await list_by_ids(ctx, field, pending.remove, kube) if field.exclusive else []
-        reasons = await _find_protected(ctx, detached, kube)
+        policies = await read_policies_of(ctx, detached, kube)
+        protected = {other.id.lower(): other for other in detached if policies[other].protected}
         undo = remedies.advise_step(f"To keep it attached, add it to spec.{field.name} again")
-        for reason in reasons.values():
-            messages.append(Message(f"{reason.cause}, so it is not detached", (undo, *reason.advice)))
-        changes += _exclude_ids(pending._replace(detached=tuple(detached)), field, frozenset(reasons))
+        for other in protected.values():
+            text = f"{other} is protected{policies[other].invalid_remark(PROTECTION)}, so it is not detached"
+            messages.append(Message(text, (undo, remedies.UNPROTECT.advise(other.subject))))
+        changes += _exclude_ids(pending._replace(detached=tuple(detached)), field, frozenset(protected))
     return diff._replace(changes=tuple(changes), protected=tuple(messages))
 
 
@@ -47,18 +49,6 @@ async def list_by_ids(ctx: Context, field: FieldSpec, ids: frozenset[str], kube:
     else:
         found = await list_kind(kind, kube)
     return [other for other in found if other.id.lower() in ids]
-
-
-async def _find_protected(ctx: Context, objects: list[OtherObject], kube: KubePort) -> dict[str, Message]:
-    """Returns a message for each protected object, by the ID of its resource."""
-    namespaces = await read_namespace_annotations(objects, kube)
-    return {
-        other.id.lower(): Message(
-            f"{other} is protected{policies.invalid_remark(PROTECTION)}", (remedies.UNPROTECT.advise(other.subject),)
-        )
-        for other in objects
-        if (policies := policies_of(ctx, other, namespaces)).protected
-    }
 
 
 def _shared_owner(ctx: Context, kind: Kind) -> OtherObject | None:

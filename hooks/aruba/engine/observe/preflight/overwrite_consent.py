@@ -9,7 +9,7 @@ allows another request.
 """
 
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
-from hooks.aruba.engine.observe.other_policies import as_parent, is_kept, policies_of, read_namespace_annotations
+from hooks.aruba.engine.observe.other_policies import as_parent, is_kept, read_policies_of
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, list_kind
 from hooks.aruba.engine.read.owners import read_ancestors
@@ -145,15 +145,14 @@ async def _list_guarded_siblings(
     assert owner is not None, "a project cannot be overwritten"
     others = [other for other in await list_kind(kind, kube) if other.id and other.uid != target.uid]
     siblings = sorted((other for other in others if other.recorded_ids(owner) == target.recorded_ids(owner)), key=str)
-    namespaces = await read_namespace_annotations(siblings, kube)
+    policies = await read_policies_of(ctx, siblings, kube)
     owners = await read_ancestors(kind, ctx.catalog, as_parent(target), None, kube)
     keeper = next((item.object for item in owners if item.keeps_resource and item.object.kind.holds_data), None)
 
     def cause_of(other: OtherObject) -> str:
-        policies = policies_of(ctx, other, namespaces)
-        if policies.protected:
+        if policies[other].protected:
             return "is protected"
-        if is_kept(other, policies):
+        if is_kept(other, policies[other]):
             return "must be kept"
         if other.namespace != target.namespace:
             return "is in another Namespace"

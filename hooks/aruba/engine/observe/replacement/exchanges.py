@@ -14,7 +14,7 @@ from typing import TypeVar
 from hooks.aruba.engine.observe.differences.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.differences.values import as_set
 from hooks.aruba.engine.observe.observation import Observation
-from hooks.aruba.engine.observe.other_policies import policies_of, read_namespace_annotations
+from hooks.aruba.engine.observe.other_policies import read_policies_of
 from hooks.aruba.engine.observe.ownership.owners import list_others
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, list_kind
@@ -42,9 +42,8 @@ def follow_waits(wanted: Iterable[Thing], waits_for: Callable[[Thing], Iterable[
 async def find_waiting(ctx: Context, others: Iterable[OtherObject], kube: KubePort) -> list[OtherObject]:
     """Returns the objects that wait for something in use, and that will continue as soon as it is free."""
     waiting = [other for other in others if not other.deleting and _waits(other.status, other.meta.generation)]
-    namespaces = await read_namespace_annotations(waiting, kube)
-    policies = ((other, policies_of(ctx, other, namespaces)) for other in waiting)
-    return [other for other, policy in policies if not (policy.suspended or policy.observing)]
+    policies = await read_policies_of(ctx, waiting, kube)
+    return [other for other in waiting if not (policies[other].suspended or policies[other].observing)]
 
 
 def _waits(status: Raw, generation: int) -> bool:
@@ -111,7 +110,7 @@ async def _is_in_circle(ctx: Context, field: FieldSpec, pending: PendingChange, 
     movable = await _list_movable(ctx, field, waiting, kube)
     needs: dict[str, set[str]] = {}
     for other in waiting:
-        wanted = {item_id for item_id, item in movable.items() if _refers_to(other, field, item)}
+        wanted = {item_id for item_id, item in movable.items() if other.leads_to(field.name, item)}
         held = other.recorded_ids(field) & movable.keys()
         needs |= dict.fromkeys(held - wanted, wanted - held)
     needed: set[str] = follow_waits(pending.add, lambda item_id: needs.get(item_id, ()))
@@ -125,9 +124,5 @@ async def _list_movable(
     listed = await list_kind(ctx.catalog[field.target_kind], kube)
     held = {item_id for holder in (ctx.as_object, *holders) for item_id in holder.recorded_ids(field)}
     items = [item for item in listed if item.ready and item.id.lower() in held]
-    namespaces = await read_namespace_annotations(items, kube)
-    return {item.id.lower(): item for item in items if not policies_of(ctx, item, namespaces).protected}
-
-
-def _refers_to(user: OtherObject, field: FieldSpec, item: OtherObject) -> bool:
-    return any(user.refers_to(field.name, *name) for name in (item.key, item.moved_from) if name)
+    policies = await read_policies_of(ctx, items, kube)
+    return {item.id.lower(): item for item in items if not policies[item].protected}

@@ -44,12 +44,7 @@ async def _list_rules(ctx: Context, field: FieldSpec, pending: PendingChange, ku
     for group in (*new, *old):
         rules += await search.children([group], kinds, only_blocking=True)
         rules += await search.users(group, kinds)
-    return [rule for rule in rules if not rule.deleting and any(_names(rule, group) for group in new)]
-
-
-def _names(rule: OtherObject, group: OtherObject) -> bool:
-    fields = (field for field in rule.kind.references if field.target_kind == str(group.kind))
-    return any(rule.refers_to(field.name, *group.key) for field in fields)
+    return [rule for rule in rules if not rule.deleting and any(rule.has_reference_to(group) for group in new)]
 
 
 def is_in_effect(rule: OtherObject) -> bool:
