@@ -15,7 +15,6 @@ import pytest
 
 from hooks.aruba.engine.decide.step import ReferenceState, Replacement, Situation, Step, decide
 from hooks.aruba.engine.observe.deletion.dependents import DependentState
-from hooks.aruba.engine.observe.differences.diff import DiffKind
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.status import History
@@ -31,14 +30,14 @@ BOOLEANS = (False, True)
 def by_step() -> SituationsByStep:
     found: SituationsByStep = defaultdict(list)
     # In the order of the fields of `Situation`.
-    inputs = (Goal, BOOLEANS, ReferenceState, ResourceState, CreateMark, DiffKind, DependentState, History)
+    inputs = (Goal, BOOLEANS, ReferenceState, ResourceState, CreateMark, BOOLEANS, DependentState, History)
     for situation in starmap(Situation, product(*inputs, BOOLEANS, BOOLEANS, BOOLEANS)):
         found[decide(situation)].append(situation)
     return found
 
 
 def test_every_situation_has_a_step_and_every_step_a_situation(by_step: SituationsByStep) -> None:
-    situation_count = 4 * 2 * 3 * 12 * 5 * 4 * 6 * 7 * 2 * 2 * 2  # the number of values of each input
+    situation_count = 4 * 2 * 3 * 12 * 5 * 2 * 6 * 7 * 2 * 2 * 2  # the number of values of each input
     assert sum(map(len, by_step.values())) == situation_count
     replacement_steps = {Step.DELETE_REPLACED, Step.RESIZE, Step.AWAIT_TURN, Step.END_RESIZE}
     # These are not chosen by `decide`.
@@ -131,7 +130,7 @@ def test_an_invalid_spec_leads_to_no_create_or_update(by_step: SituationsByStep)
 def test_an_update_needs_a_resource_in_a_stable_state(by_step: SituationsByStep) -> None:
     for case in by_step[Step.UPDATE]:
         assert case.resource is ResourceState.READY
-        assert case.diff in (DiffKind.PENDING, DiffKind.BOTH)  # BOTH: an immutable field differs too
+        assert case.has_changes
         assert case.goal is Goal.KEEP
 
 

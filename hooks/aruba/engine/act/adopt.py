@@ -122,29 +122,23 @@ async def _find_rival(assessment: Assessment, live: Live, ports: Ports) -> Done:
         return Done(live, rival=owner)
     if outsider and owner is not None:
         return outsider
-    claimants = await _list_claimants(assessment, live, ports)
-    for other in claimants:
+    others = await list_others(assessment, ports.kube)
+    if moving and (old := assessment.move.predecessor) is not None:
+        others = [other for other in others if other.uid != old.uid]
+    for other in others:
         if owns(other, live):
             return Done(live, rival=other.object_key)
     if outsider:
         return outsider
-    rivals = sorted((other for other in claimants if _is_adopting(other, live)), key=_age_key)
+    rivals = sorted((other for other in others if _is_adopting(other, live)), key=_age_key)
     if not assessment.annotated_id:
-        rivals = [*(other for other in claimants if _has_go_create_pending(other, live)), *rivals]
+        rivals = [*(other for other in others if _has_go_create_pending(other, live)), *rivals]
     if not rivals:
         return Done(live)
     meta = assessment.parent.metadata
     own_age = (format_time(meta.creationTimestamp) if meta.creationTimestamp is not None else "", meta.uid)
     yields = _is_adopting(rivals[0], live) and _age_key(rivals[0]) > own_age
     return Done(live, rival=rivals[0].object_key, rival_yields=yields)
-
-
-async def _list_claimants(assessment: Assessment, live: Live, ports: Ports) -> list[OtherObject]:
-    """Lists the objects that own or want the resource."""
-    others = await list_others(assessment, ports.kube)
-    if assessment.move.offered_id and (old := assessment.move.predecessor) is not None:
-        others = [other for other in others if other.uid != old.uid]
-    return [obj for obj in others if owns(obj, live) or _is_adopting(obj, live) or _has_go_create_pending(obj, live)]
 
 
 def _external_rival(assessment: Assessment, live: Live) -> Done | None:

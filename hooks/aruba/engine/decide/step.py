@@ -11,7 +11,7 @@ from typing import NamedTuple
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.objections import Objection, ObjectionEffect
 from hooks.aruba.engine.observe.deletion.dependents import Dependents, DependentState
-from hooks.aruba.engine.observe.differences.diff import Diff, DiffKind, PendingChange
+from hooks.aruba.engine.observe.differences.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.differences.rotation import check_secret_confirmed
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Context, Goal
@@ -96,7 +96,8 @@ class Situation(NamedTuple):
     references: ReferenceState
     resource: ResourceState
     mark: CreateMark
-    diff: DiffKind
+    has_changes: bool
+    """A request can resolve a difference between the spec and the resource."""
     dependents: DependentState
     history: History
     retry_due: bool
@@ -155,7 +156,7 @@ def _decide_existing(state: Situation) -> Step:
         return Step.WAIT
     if state.replacement is Replacement.LEFT_OVER:
         return Step.DELETE_REPLACED if state.retry_due else Step.WAIT
-    if state.diff not in (DiffKind.PENDING, DiffKind.BOTH):
+    if not state.has_changes:
         return Step.DONE
     return Step.UPDATE if state.retry_due else Step.WAIT
 
@@ -365,7 +366,7 @@ def classify_situation(
         references=ReferenceState.INVALID if violations or diff.wrong_parents else reference_state,
         resource=observation.state,
         mark=ctx.create_mark,
-        diff=diff.kind,
+        has_changes=bool(diff.changes),
         dependents=_dependent_state(dependents, objections),
         history=ctx.history,
         retry_due=ctx.retry_due if ctx.pending_replaced else _is_request_due(ctx, observation, diff.changes),

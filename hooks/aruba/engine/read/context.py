@@ -31,7 +31,7 @@ from hooks.aruba.engine.read.status import (
     origin_of,
     read_status,
 )
-from hooks.aruba.engine.read.tenant import check_tenant, named_tenant
+from hooks.aruba.engine.read.tenant import check_named_tenant, check_tenant_name, named_tenant
 from hooks.aruba.engine.read.users import affected_users, cached_contents, cached_users
 from hooks.aruba.engine.read.validation import Violation, check_create, check_expiry, validate
 from hooks.aruba.model.annotations import (
@@ -367,9 +367,11 @@ def build_context(
     raw = {"metadata": {"annotations": meta.annotations}, "status": parent.status}
     relatives = RelativeFilter(OtherObject(kind, meta.namespace or "", meta.name, raw))
     users = cached_users(relatives, catalog, call.related)
-    tenant_check = check_tenant(kind, named, tenant, settings)
+    tenant_violations = check_tenant_name(tenant)
+    violations = tenant_violations + check_named_tenant(kind, named, tenant, settings)
     has_named_id = named_resource_id(meta) and not previous.is_replaced(named_resource_id(meta))
     exists = previous.resource_id or has_named_id or live.move.offered_id
+    create_violations = () if exists else check_create(kind, parent, references) + check_expiry(kind, references, now)
     return Context(
         kind=kind,
         catalog=catalog,
@@ -394,15 +396,9 @@ def build_context(
         ),
         tenant=tenant,
         path=collection_path(kind, parent, previous, mark, references),
-        violations=(
-            *tenant_check.for_calls,
-            *tenant_check.for_changes,
-            *validate(kind, parent, references, bool(exists)),
-        ),
-        tenant_violations=tenant_check.for_calls,
-        create_violations=()
-        if exists
-        else check_create(kind, parent, references) + check_expiry(kind, references, now),
+        violations=violations + validate(kind, parent, references, bool(exists)),
+        tenant_violations=tenant_violations,
+        create_violations=create_violations,
         reconcile_requested=forced,
         only_observes=only_observes,
         secret=live.secret,

@@ -12,7 +12,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from datetime import timedelta
-from enum import Enum, auto
 from functools import partial
 from typing import Any, NamedTuple
 
@@ -46,17 +45,6 @@ from hooks.aruba.model.sent import read_attachments
 from hooks.common.advice import Message
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.requeue import CHANGE_VISIBLE_AFTER
-
-
-class DiffKind(Enum):
-    """The kinds of difference between spec and cloud resource."""
-
-    NONE = auto()
-    PENDING = auto()
-    """A request can resolve the difference."""
-    IMMUTABLE = auto()
-    """No request can resolve the difference."""
-    BOTH = auto()
 
 
 class ImmutableField(NamedTuple):
@@ -135,12 +123,6 @@ class Diff(NamedTuple):
         """The fields that differ until a person acts."""
         reported = (name for change in self.drift for name in change.fields)
         return sorted({*(field.field for field in self.immutable), *reported, *self.defaulted})
-
-    @property
-    def kind(self) -> DiffKind:
-        if self.changes:
-            return DiffKind.BOTH if self.immutable else DiffKind.PENDING
-        return DiffKind.IMMUTABLE if self.immutable else DiffKind.NONE
 
 
 def compute_diff(ctx: Context, live: Live | None) -> Diff:
@@ -224,14 +206,10 @@ def _refuse_redirected(ctx: Context, diff: Diff, live: Live) -> Diff:
 
 def _compare_values(ctx: Context, live: Live, desired: Values, actual: Values) -> Diff:
     kind, references = ctx.kind, ctx.references
-    foreign = tuple(_foreign_items(kind, live, actual))
     needed = (reference for reference in references.objects if not kind.by_name[reference.field].only_for_create)
     ids_known = all(reference.id for reference in needed) and not references.update_waits
-    desired_digest = _desired_digest(ctx, desired) if ids_known else ""
+    desired_digest = convert_digest(ctx.previous.applied_spec, desired, partial(spec_digest, kind)) if ids_known else ""
     differing = _find_differing(ctx, desired, actual, desired_digest)
-    moved, wrong_parents = tuple(_moved_references(ctx)), tuple(_wrong_parents(ctx, live))
-    if not differing:
-        return Diff(immutable=moved, unmanaged=foreign, wrong_parents=wrong_parents, digest=desired_digest)
     at_default = ctx.defaulted_fields
     defaulted = tuple(f.name for f in differing if f.name in at_default)
     differing = [f for f in differing if f.name not in defaulted]
@@ -244,17 +222,13 @@ def _compare_values(ctx: Context, live: Live, desired: Values, actual: Values) -
         changes=() if report_only else changes,
         drift=changes if report_only else (),
         drifted=may_be_drift and bool(desired_digest or report_only),
-        immutable=(*moved, *_find_immutable(kind, differing, desired, actual)),
+        immutable=(*_moved_references(ctx), *_find_immutable(kind, differing, desired, actual)),
         defaulted=defaulted,
-        unmanaged=(*_find_unmanaged(ctx, differing, desired, actual), *foreign),
-        wrong_parents=wrong_parents,
+        unmanaged=(*_find_unmanaged(ctx, differing, desired, actual), *_foreign_items(kind, live, actual)),
+        wrong_parents=tuple(_wrong_parents(ctx, live)),
         waits=tuple(_attach_blockers(ctx, differing, actual)),
         digest=desired_digest,
     )
-
-
-def _desired_digest(ctx: Context, desired: Values) -> str:
-    return convert_digest(ctx.previous.applied_spec, desired, partial(spec_digest, ctx.kind))
 
 
 def _find_differing(ctx: Context, desired: Values, actual: Values, desired_digest: str) -> list[FieldSpec]:

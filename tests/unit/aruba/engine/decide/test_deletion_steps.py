@@ -12,7 +12,7 @@ from hooks.aruba.engine.decide.step import (
     restrict_step,
 )
 from hooks.aruba.engine.observe.deletion.dependents import Dependents, DependentState
-from hooks.aruba.engine.observe.differences.diff import Diff, DiffKind
+from hooks.aruba.engine.observe.differences.diff import Diff
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.moves import Move
@@ -37,7 +37,7 @@ DELETABLE = Situation(
     references=ReferenceState.READY,
     resource=ResourceState.READY,
     mark=CreateMark.EXPIRED,
-    diff=DiffKind.NONE,
+    has_changes=False,
     dependents=DependentState.NONE,
     history=History.CONFIRMED,
     retry_due=True,

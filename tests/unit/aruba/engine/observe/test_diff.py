@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.engine.observe.differences.diff import Diff, DiffKind, ImmutableField, UnmanagedLink, compute_diff
+from hooks.aruba.engine.observe.differences.diff import Diff, ImmutableField, UnmanagedLink, compute_diff
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.digest import digest
 from hooks.aruba.model.live import Live
@@ -102,7 +102,6 @@ def test_without_a_resource_or_a_valid_spec_nothing_is_compared() -> None:
 def test_an_up_to_date_resource_needs_no_change() -> None:
     found = diff_of(volume(), cloud_volume())
     assert found.changes == found.immutable == found.unmanaged == found.wrong_parents == ()
-    assert found.kind is DiffKind.NONE
     assert len(found.digest) == 12  # the digest of the desired values
 
 
@@ -110,7 +109,7 @@ def test_one_put_covers_all_its_fields() -> None:
     found = diff_of(volume(size=30, tags=["shop"]), cloud_volume(billingPeriod="Month"))
     (change,) = found.changes  # a change is one request to the cloud
     assert change.fields == ("tags", "sizeGB", "billingPeriod")
-    assert found.kind is DiffKind.PENDING  # a request can resolve the difference
+    assert not found.immutable  # a request can resolve the difference
     desired_values = {"tags": frozenset({"shop"}), "sizeGB": 30, "billingPeriod": "Hour"}
     assert change.digest == digest(desired_values)
 
@@ -127,7 +126,7 @@ def test_the_digest_of_a_put_covers_all_desired_values() -> None:
 
 def test_a_volume_can_grow_but_not_shrink() -> None:
     found = diff_of(volume(size=10), cloud_volume())
-    assert (found.changes, found.immutable, found.kind) == ((), (ImmutableField("sizeGB", 10, 20),), DiffKind.IMMUTABLE)
+    assert (found.changes, found.immutable) == ((), (ImmutableField("sizeGB", 10, 20),))
     assert [change.fields for change in diff_of(volume(size=21), cloud_volume()).changes] == [("sizeGB",)]
 
 
@@ -138,7 +137,7 @@ def test_a_change_of_immutable_fields_is_reported_and_the_rest_is_sent() -> None
         ImmutableField("zone", "ITBG-2", "ITBG-1"),  # the field, the wanted value, and the actual one
         ImmutableField("type", "Performance", "Standard"),
     )
-    assert found.kind is DiffKind.BOTH  # a change to send, and an immutable field
+    assert found.changes  # they do not hold back the change that a request can make
 
 
 def test_the_spec_has_no_digest_while_a_reference_is_unresolved() -> None:
@@ -178,7 +177,7 @@ def test_an_up_to_date_server_needs_no_change() -> None:
 def test_manually_attached_links_are_reported_and_kept() -> None:
     resource = cloud_server([SUBNET_ID, "other-net"], f"{STORAGE}/disk-x", f"{NETWORK}/elasticIps/addr-x")
     found = diff_of(server(), resource)
-    assert (found.changes, found.immutable, found.kind) == ((), (), DiffKind.NONE)
+    assert (found.changes, found.immutable) == ((), ())
     assert found.unmanaged == (
         UnmanagedLink("subnetReferences", frozenset({"other-net"})),
         UnmanagedLink("dataVolumeReferences", frozenset({"disk-x"})),
@@ -307,7 +306,7 @@ def test_a_difference_is_drift_if_the_spec_was_applied_before(policy: Any, appli
     assert found.drifted is drift  # `drifted`: the cloud has changed; `drift`: the changes that are only reported
     assert [change.fields for change in (found.drift if reported else found.changes)] == [("sizeGB",)]
     assert not (found.changes if reported else found.drift)
-    assert found.kind is (DiffKind.NONE if reported else DiffKind.PENDING)
+    assert not found.immutable
 
 
 def test_with_an_unresolved_reference_a_difference_counts_as_drift() -> None:
