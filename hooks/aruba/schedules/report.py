@@ -55,9 +55,8 @@ def moved_status(parent: Parent, successor: str, now: datetime) -> Raw:
     text = f"{SCHEDULE.kind} {parent.metadata.namespace}/{successor} has taken over the copies, and makes the new ones"
     message = Message(text, (remedies.advise_removal(subject_of(parent.metadata), "To remove this object"),))
     conditions = [Condition("Ready", "False", MOVED, _text(parent, message))]
-    status = _common_fields(parent, Phase.ACTIVE, _text(parent, message), conditions, now) | {
-        "details": details_of(message)
-    }
+    status = _common_fields(parent, Phase.ACTIVE, _text(parent, message), conditions, now)
+    status["details"] = details_of(message)
     status["movedFrom"] = (parent.status or {}).get("movedFrom")
     return {name: value for name, value in status.items() if value}
 
@@ -158,13 +157,8 @@ def _find_problems(schedule: Schedule, facts: ScheduleFacts, outcome: ScheduleOu
         advice = f"check it, or correct spec.template.spec.{schedule.source.field}"
         if facts.source.handed_over:
             advice += ". A source in another Namespace needs a new schedule there"
-        yield (
-            "WaitingForReferences",
-            Message(
-                f"No copy is created or deleted, because {facts.source_problem}: {advice}",
-                objects=(facts.source.object_key,),
-            ),
-        )
+        text = f"No copy is created or deleted, because {facts.source_problem}: {advice}"
+        yield "WaitingForReferences", Message(text, objects=(facts.source.object_key,))
     if outcome.failure:
         yield "KubernetesRefused", Message(capitalize(outcome.failure))
     is_incomplete = facts.cloud.is_unread or facts.cloud.missing or facts.awaiting_adoption
@@ -184,10 +178,8 @@ def _find_run_problems(
     last = None if outcome.run else newest_copy((copy for copy in facts.copies if not copy.object.deleting), now)
     if last and last.object.phase == Phase.FAILED and last.state is not CopyState.UNKNOWN:
         cause = read_message(last.object.status, str(last.object.status.get("message") or "")).cause
-        yield (
-            "CopyFailed",
-            Message(f"The last copy, {last.object}, has failed. {cause}", advice, (last.object.object_key,)),
-        )
+        text = f"The last copy, {last.object}, has failed. {cause}"
+        yield "CopyFailed", Message(text, advice, (last.object.object_key,))
     if now >= overdue:
         hint = ": see the message of the copy in status.lastCopy" if may_act(facts) else ""
         yield "Overdue", Message(f"The last complete copy is too old{hint}", advice)

@@ -89,9 +89,9 @@ def report_without_effect(assessment: Assessment) -> PassReport | None:
 
 def report_deleting_replaced(assessment: Assessment, outcome: Outcome) -> PassReport:
     """Reports that the new resource is ready, while the replaced resource is still in effect."""
-    text = f"Waiting until the cloud has deleted the replaced resource {assessment.pending_replaced[0].id}"
+    old_id = assessment.pending_replaced[0].id
+    text = f"Waiting until the cloud has deleted the replaced resource {old_id}"
     if isinstance(outcome, Done) and outcome.awaited:
-        old_id = assessment.pending_replaced[0].id
         text = f"The replaced resource {old_id} is kept until {outcome.awaited} has its new security group"
     begins = assessment.previous.phase not in (Phase.UPDATING, Phase.FAILED)
     sent = isinstance(outcome, Done) and outcome.live is not None
@@ -134,11 +134,9 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
         parts += assessment.diff.protected
         parts += [_describe_drift(assessment)] if assessment.diff.drift else []
         reason = "DetachBlocked" if assessment.diff.protected else "Drifted"
-        refused = bool(assessment.diff.immutable)
-        stalled = refused or bool(assessment.diff.protected)
-        return _active_report(
-            assessment, Message.join(parts, ". "), "ChangeRefused" if refused else reason, "False", stalled
-        )
+        reason = "ChangeRefused" if assessment.diff.immutable else reason
+        stalled = bool(assessment.diff.immutable or assessment.diff.protected)
+        return _active_report(assessment, Message.join(parts, ". "), reason, "False", stalled)
     if error := secret_error(assessment):
         message = Message(f"The operator sends no new value, because {error}", assessment.secret.advice)
         return _active_report(assessment, message, "SecretUnavailable", "False", True)
@@ -178,10 +176,8 @@ def _report_not_attached(assessment: Assessment) -> PassReport | None:
         return None
     names = " and ".join(f"{other} of spec.{other.field}" for other in missing)
     if assessment.now - _not_attached_since(assessment) < ATTACHED_AFTER:
-        report = _active_report(
-            assessment, Message(f"Waiting until the cloud has attached {names}"), ATTACHING, "False"
-        )
-        return report._replace(requeue_after=requeue.POLL_INTERVAL)
+        message = Message(f"Waiting until the cloud has attached {names}")
+        return _active_report(assessment, message, ATTACHING, "False")._replace(requeue_after=requeue.POLL_INTERVAL)
     is_taken = use[missing[0].id.lower()] is Use.TAKEN
     finding = "another resource uses" if is_taken else "nothing uses"
     cause = f"The cloud has not attached {names}: it reports that {finding} the {missing[0].kind}"
@@ -249,9 +245,8 @@ def _describe_immutable(assessment: Assessment, fields: list[ImmutableField]) ->
     if not shown:
         return _describe_rebuild(assessment)
     way, resize = assessment.diff.irreplaceable or _immutable_advice(assessment, fields), assessment.kind.resize
-    message = Message.join(
-        (Message(f"The operator cannot change this: {_format_fields(assessment, shown)}"), way), ". "
-    )
+    refusal = Message(f"The operator cannot change this: {_format_fields(assessment, shown)}")
+    message = Message.join((refusal, way), ". ")
     if resize is not None and resize.field in assessment.diff.unresolved_fields:
         later = f"Only a later edit resizes the server, and only with spec.{resize.policy}: Replace"
         return message.with_advice(advise_step(later))
@@ -347,14 +342,9 @@ def _source_notes(assessment: Assessment) -> Iterator[str]:
 
 def _recovery_notes(assessment: Assessment) -> Iterator[str]:
     may_be_sent = assessment.create_mark in (CreateMark.RECENT, CreateMark.EXPIRED) and assessment.attempt.at
-    live, is_adopted = assessment.observation.live, assessment.origin is Origin.ADOPTED
-    if (
-        assessment.kind.collection.by_name
-        and is_adopted
-        and may_be_sent
-        and live
-        and fits_attempt_time(assessment, live)
-    ):
+    live = assessment.observation.live
+    is_adopted_by_name = assessment.kind.collection.by_name and assessment.origin is Origin.ADOPTED
+    if is_adopted_by_name and may_be_sent and live and fits_attempt_time(assessment, live):
         yield (
             "the response to the create request was lost, and somebody else may have created this resource at the "
             "same time. The resource is therefore kept if only this object is deleted, as an adopted one is"

@@ -4,7 +4,6 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.ownership.owners import has_other_source, missing_evidence
 from hooks.aruba.engine.observe.shared_advice import advise_take_over, with_other_name
-from hooks.aruba.engine.report.messages import source_noun
 from hooks.aruba.engine.report.progress import PassReport
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import is_copy, is_owner_tag
@@ -82,7 +81,7 @@ def _describe_name_conflict(assessment: Assessment, live: Live) -> Message:
         advice = (advise_take_over(assessment.subject, owner),) if isinstance(owner, Key) else ()
         return Message(f"{intro} and belongs to {owner}. Nothing was changed", advice)
     if has_other_source(assessment, live):
-        source = source_noun(assessment)
+        source = assessment.kind.source.stem if assessment.kind.source else ""  # `volume` for `volumeReference`
         text = f"{intro}, but is not known to be a copy of this {source}. Nothing was changed"
         return Message(text, (remedies.advise_step(f"To keep that copy, refer to its {source}"),))
     if is_copy(assessment.parent.metadata):

@@ -160,9 +160,8 @@ def report_adopted(assessment: Assessment, outcome: Outcome) -> PassReport | Ret
     if isinstance(outcome, Done) and outcome.rival:
         text = f"The resource {live.id} belongs to {outcome.rival}, so nothing was changed"
         report = PassReport(Phase.FAILED, Reason.INTENTION_FAILED, text, "AlreadyExists", stalled=True, error=text)
-        return report.with_message(
-            with_other_name(assessment, Message(text, _advise_on_rival(assessment, outcome, live)))
-        )
+        message = Message(text, _advise_on_rival(assessment, outcome, live))
+        return report.with_message(with_other_name(assessment, message))
     if assessment.move.continues_replacement:
         return report_intent(assessment, outcome)
     action = f"Found {live.id} by its name" if assessment.only_observes else f"Adopted {live.id}"

@@ -324,9 +324,8 @@ def _describe_objections(assessment: Assessment) -> Message:
         digest = failure_digest(objection.failure.text)
         cause = "" if digest in seen_failures else objection.text
         seen_failures.add(digest)
-        messages.append(
-            Message(cause, (_advise_on_failure(assessment, objection.failure), *objection.advice), objection.objects)
-        )
+        advice = (_advise_on_failure(assessment, objection.failure), *objection.advice)
+        messages.append(Message(cause, advice, objection.objects))
     return Message.join(messages)
 
 
@@ -357,19 +356,10 @@ def _report_blocked(assessment: Assessment, prefix: str, blockers: tuple[OtherOb
     if recent and reason == "ChildrenExist" and not (failed or assessment.edited):
         names = assessment.previous.message.objects or names
     text = prefix + list_first([f"{name} (Failed)" if name in failed else str(name) for name in names])
-    return PassReport(
-        Phase.DELETING,
-        Reason.SHALL_SYNCHRONIZE,
-        text,
-        reason,
-        restart_clock=not _has_started(assessment)
-        or (
-            not recent
-            and (_has_fewer_blockers(assessment, blockers) or _have_blockers_progressed(assessment, blockers))
-        ),
-        requeue_after=requeue.MAX_WAIT,
-        objects=names,
-    )
+    progressed = _has_fewer_blockers(assessment, blockers) or _have_blockers_progressed(assessment, blockers)
+    restart = progressed and not recent
+    report = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, reason, restart=restart, after=requeue.MAX_WAIT)
+    return report._replace(objects=names)
 
 
 def _was_recently_reported(assessment: Assessment, ready_reason: str) -> bool:
@@ -398,20 +388,11 @@ def _report_request_failed(assessment: Assessment, failure: Failure) -> PassRepo
     rule = failures.rule_for(assessment, failure, deleting=True)
     began = assessment.previous.phase_start if _has_started(assessment) else None
     wait, refused_since = failures.plan_retry(assessment, failure, rule, began)
-    report = PassReport(
-        Phase.DELETING,
-        Reason.SYNCHRONIZING if failure.sent else Reason.SHALL_SYNCHRONIZE,
-        rule.append_advice(f"Delete failed: {failure.text}"),
-        rule.reason,
-        stalled=rule.stalled,
-        failure=failure,
-        restart_clock=not _has_started(assessment),
-        requeue_after=min(wait + 0.1, requeue.MAX_WAIT),
-        backoff=wait,
-        refused_since=refused_since,
-        show_retry_time=True,
-        advice=failure.remedies,
-    )
+    reason = Reason.SYNCHRONIZING if failure.sent else Reason.SHALL_SYNCHRONIZE
+    text = rule.append_advice(f"Delete failed: {failure.text}")
+    report = _report(assessment, reason, text, rule.reason, after=min(wait + 0.1, requeue.MAX_WAIT))
+    report = report._replace(stalled=rule.stalled, failure=failure, advice=failure.remedies)
+    report = report._replace(backoff=wait, refused_since=refused_since, show_retry_time=True)
     if failure.cause in UNREACHABLE_CAUSES:
         report = _or_keep(assessment, report)
     if report.advice and (rule.advice or failure.cause in UNREACHABLE_CAUSES):
@@ -423,13 +404,8 @@ def _report_request_failed(assessment: Assessment, failure: Failure) -> PassRepo
 def _report_unreachable(assessment: Assessment, failure: Failure) -> PassReport:
     rule = failures.rule_for(assessment, failure, deleting=True)
     accepted = assessment.previous.delete_accepted and assessment.previous.next_attempt is None
-    return PassReport(
-        Phase.DELETING,
-        Reason.SYNCHRONIZING if accepted else Reason.SHALL_SYNCHRONIZE,
-        describe_lookup_failure(assessment, failure, rule._replace(advice="")),
-        rule.reason,
-        failure=failure,
-        restart_clock=not _has_started(assessment),
-        requeue_after=min(requeue.MAX_WAIT, failure.retry_after or requeue.POLL_INTERVAL),
-        advice=(_advise_on_failure(assessment, failure), remedies.KEEP_RESOURCE.advise(assessment.subject)),
-    )
+    reason = Reason.SYNCHRONIZING if accepted else Reason.SHALL_SYNCHRONIZE
+    text = describe_lookup_failure(assessment, failure, rule._replace(advice=""))
+    after = min(requeue.MAX_WAIT, failure.retry_after or requeue.POLL_INTERVAL)
+    report = _report(assessment, reason, text, rule.reason, after=after)
+    return _or_keep(assessment, report._replace(failure=failure, advice=(_advise_on_failure(assessment, failure),)))

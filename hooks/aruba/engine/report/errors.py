@@ -212,8 +212,7 @@ def report_kubernetes_refusal(assessment: Assessment, refusal: KubeFailure) -> P
         f"policies. The operator retries within {failures.describe_duration(requeue.MAX_WAIT)}"
     )
     reason = current_reason(assessment, phase)
-    delay = requeue.MAX_WAIT
-    return PassReport(phase, reason, text, "KubernetesRefused", stalled=True, requeue_after=delay, error=text)
+    return PassReport(phase, reason, text, "KubernetesRefused", stalled=True, error=text)
 
 
 def report_blocked(assessment: Assessment) -> PassReport:
@@ -225,8 +224,8 @@ def report_blocked(assessment: Assessment) -> PassReport:
         text = f"{error}. Nothing was sent to the cloud. Check the resource there, and the references in the spec"
         return PassReport(Phase.FAILED, Reason.POST_FAILED, text, "PostValidationFailed", stalled=True, error=error)
     if (obstacle := assessment.observation.violation) is not None and obstacle.reason in _NON_SPEC_REASONS:
-        wait, text = requeue.MAX_WAIT, ". ".join(filter(None, (previous_create_error(assessment), obstacle.text)))
-        report = PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, obstacle.reason, stalled=True, requeue_after=wait)
+        text = ". ".join(filter(None, (previous_create_error(assessment), obstacle.text)))
+        report = PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, obstacle.reason, stalled=True)
         if obstacle.reason == "ExternallyDeleted":
             report = report._replace(reason=Reason.FAILED, error=text)
         return report._replace(advice=obstacle.advice)
@@ -270,7 +269,7 @@ def _report_lost(assessment: Assessment) -> PassReport:
     text = f"The resource {assessment.previous.resource_id} {event}"
     text += f". The operator does not create a new one, because {cause}"
     report = PassReport(Phase.FAILED, Reason.FAILED, "", "ExternallyDeleted", stalled=True, error=text)
-    return report._replace(requeue_after=requeue.MAX_WAIT).with_message(_advise_on_loss(assessment, text))
+    return report.with_message(_advise_on_loss(assessment, text))
 
 
 def _advise_on_loss(assessment: Assessment, text: str) -> Message:

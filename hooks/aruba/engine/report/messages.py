@@ -52,11 +52,6 @@ def _describe_attachments(assessment: Assessment, change: PendingChange) -> Iter
             yield f"{verb} {', '.join(sorted(names.get(item, f'{kind} {item}') for item in ids))}"
 
 
-def source_noun(assessment: Assessment) -> str:
-    """Returns what a copy is made of: `volumeReference` -> `volume`."""
-    return assessment.kind.source.stem if assessment.kind.source else ""
-
-
 def cloud_reason(assessment: Assessment) -> str:
     """Returns the reason that the cloud gives for a failure of the resource, if any."""
     live, spec = assessment.observation.live, assessment.parent.spec

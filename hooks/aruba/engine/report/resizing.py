@@ -59,8 +59,7 @@ def _report_request(
 ) -> PassReport | RetryLater:
     if request.obstacles and _awaits_only_progress(assessment, request):
         message = assessment.references.describe_wait(tuple(obstacle.cause for obstacle in request.obstacles))
-        report = PassReport(Phase.ACTIVE, Reason.SYNCHRONIZED, "", "WaitingForReferences", "False")
-        return report._replace(requeue_after=requeue.MAX_WAIT).with_message(message)
+        return PassReport(Phase.ACTIVE, Reason.SYNCHRONIZED, "", "WaitingForReferences").with_message(message)
     if request.obstacles:
         return _report_blocked(assessment, request, Message.join(request.obstacles))
     if isinstance(outcome, Failure):
@@ -134,7 +133,7 @@ def _report_blocked(assessment: Assessment, request: ResizeRequest, cause: Messa
         undo = f"To cancel the resize, set spec.{assessment.kind.resize.field} to {request.current}"
         text = f"The server is not resized to {request.wanted}: {cause.cause}"
     phase = Phase.FAILED if assessment.situation.resource is ResourceState.FAILED else Phase.ACTIVE
-    report = PassReport(phase, Reason.SYNCHRONIZED, "", RESIZE_BLOCKED, stalled=True, requeue_after=requeue.MAX_WAIT)
+    report = PassReport(phase, Reason.SYNCHRONIZED, "", RESIZE_BLOCKED, stalled=True)
     return report.with_message(cause.with_cause(text).with_advice(advise_step(undo)))
 
 

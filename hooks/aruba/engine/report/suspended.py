@@ -11,7 +11,6 @@ from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import MODE, SUSPEND
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.common.advice import Advice
-from hooks.common.reconcile import requeue
 from hooks.common.text import MAX_LISTED
 
 SUSPENDED = (
@@ -21,8 +20,7 @@ SUSPENDED = (
 
 def report_suspended(assessment: Assessment) -> PassReport:
     if assessment.goal is Goal.KEEP:
-        phase = current_phase(assessment)
-        return PassReport(phase, Reason.SYNCHRONIZED, SUSPENDED, "Suspended", requeue_after=requeue.MAX_WAIT)
+        return PassReport(current_phase(assessment), Reason.SYNCHRONIZED, SUSPENDED, "Suspended")
     advice = advise_resumption(assessment.as_object, SUSPEND)
     return _report_deletion_waits(assessment, f"{SUSPENDED}. The deletion is blocked", "Suspended", advice)
 
@@ -39,7 +37,7 @@ def report_managed_elsewhere(assessment: Assessment) -> PassReport:
         return _report_deletion_waits(assessment, text, "ManagedElsewhere", delete)._replace(stalled=True)
     phase = current_phase(assessment)
     report = PassReport(phase, current_reason(assessment, phase), text, "ManagedElsewhere", stalled=True)
-    return report._replace(requeue_after=requeue.MAX_WAIT, advice=(remedies.MANAGE_HERE.advise(assessment.subject),))
+    return report._replace(advice=(remedies.MANAGE_HERE.advise(assessment.subject),))
 
 
 def report_dry_run(assessment: Assessment) -> PassReport:
@@ -50,19 +48,17 @@ def report_dry_run(assessment: Assessment) -> PassReport:
     text = f"{describe_step(assessment)}. The operator sends nothing while {cause}"
     if assessment.goal is not Goal.KEEP:
         return _report_deletion_waits(assessment, text, "Observing")
-    found = assessment.decided_step in (Step.UPDATE, Step.DELETE_REPLACED, Step.DONE) or bool(
-        assessment.diff.replaced or assessment.resize
-    )
-    exists = bool(assessment.previous.resource_id) and found
+    replaces = assessment.diff.replaced or assessment.resize
+    found = assessment.decided_step in (Step.UPDATE, Step.DELETE_REPLACED, Step.DONE) or replaces
+    exists = assessment.previous.resource_id and found
     phase = Phase.ACTIVE if exists else Phase.PENDING
-    return PassReport(phase, Reason.SYNCHRONIZED, text, "Observing", requeue_after=requeue.MAX_WAIT)
+    return PassReport(phase, Reason.SYNCHRONIZED, text, "Observing")
 
 
 def _report_deletion_waits(assessment: Assessment, text: str, reason: str, *destructive: Advice) -> PassReport:
     first = Phase.DELETING not in assessment.previous.conditions
-    report = PassReport(Phase.DELETING, Reason.SHALL_SYNCHRONIZE, text, reason, restart_clock=first)
     advice = (remedies.KEEP_RESOURCE.advise(assessment.subject), *destructive) if destructive else ()
-    return report._replace(requeue_after=requeue.MAX_WAIT, advice=advice)
+    return PassReport(Phase.DELETING, Reason.SHALL_SYNCHRONIZE, text, reason, restart_clock=first, advice=advice)
 
 
 def describe_step(assessment: Assessment) -> str:
@@ -71,10 +67,9 @@ def describe_step(assessment: Assessment) -> str:
     if step is Step.CREATE:
         path = assessment.kind.collection.at(assessment.references.parent_ids(assessment.kind) or {})
         call = requests.create_request(assessment.kind, assessment.parent.metadata, assessment.references, path)
-        not_found = (
-            f"The cloud has no {assessment.kind} named {assessment.name!r}. " if assessment.only_observes else ""
-        )
-        return f"{not_found}Would send {call.target} to create {assessment.name!r}"
+        text = f"Would send {call.target} to create {assessment.name!r}"
+        not_found = f"The cloud has no {assessment.kind} named {assessment.name!r}"
+        return f"{not_found}. {text}" if assessment.only_observes else text
     if step is Step.UPDATE and live is not None:
         change = assessment.diff.changes[0]
         fields = ", ".join(f"spec.{name}" for name in change.fields)
@@ -83,12 +78,8 @@ def describe_step(assessment: Assessment) -> str:
         call = requests.delete_request(assessment.kind, assessment.resource_path, assessment.references.spec)
         return f"Would send {call.target}"
     if step is Step.ADOPT and live is not None:
-        source = (
-            (f"which {assessment.move.predecessor} manages")
-            if assessment.move.offered_id
-            else "which has the same name"
-        )
-        return f"Would adopt {live.id}, {source}"
+        source = f"{assessment.move.predecessor} manages" if assessment.move.offered_id else "has the same name"
+        return f"Would adopt {live.id}, which {source}"
     if step in (Step.RECORD_INTENT, Step.DELETE_REPLACED, Step.RESIZE, Step.AWAIT_TURN):
         return _describe_replacement(assessment)
     if step is Step.DELETE_CHILDREN:
