@@ -1,7 +1,6 @@
 """Requests access tokens from the token endpoint (api §2.1)."""
 
 import re
-from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from hooks.aruba.cloud.errors import classify_response, redact_failure
@@ -13,6 +12,7 @@ from hooks.common.clock import Clock
 from hooks.common.deadline import own_deadline
 from hooks.common.http import URL
 from hooks.common.http.responses import RawResponse
+from hooks.common.kube_types.objects import dig
 from hooks.common.text import one_line
 
 RENEWAL_MARGIN = 60.0
@@ -87,7 +87,7 @@ class TokenEndpoint:
         if not response.is_success:
             return self._to_failure(response)
         body = read_json(response.body)
-        value = body.get("access_token") if isinstance(body, Mapping) else None
+        value = dig(body, "access_token")
         if not isinstance(value, str) or not _VALID_TOKEN.fullmatch(value):
             return self.technical_failure(f"the response from {self.host} (HTTP {response.status}) contains no token")
         return _build_token(value, body.get("expires_in"), self._clock.monotonic())
@@ -116,8 +116,7 @@ class TokenEndpoint:
 
 def _is_client_rejected(response: RawResponse) -> bool:
     """Whether the other authentication method may succeed."""
-    body = read_json(response.body)
-    error = body.get("error") if isinstance(body, Mapping) else None
+    error = dig(read_json(response.body), "error")
     return response.status == 401 or (response.status == 400 and error == "invalid_client")
 
 

@@ -140,7 +140,8 @@ def _request(config: VaultConfig, token: str, call: Callable[[hvac.Client], Any]
                 raise
             raise VaultDownError(_error_text(error)) from None
         except requests.RequestException as error:
-            raise VaultDownError(_describe_connection_error(error)) from None
+            setting = " (vault-ca-file, vault-address)" if isinstance(error, requests.exceptions.SSLError) else ""
+            raise VaultDownError(describe_connection_error(error) + setting) from None
         except (OSError, ValueError) as error:  # an invalid CA file, or a response that is not JSON
             key = "vault-ca-file: " if config.ca_file and isinstance(error, OSError) else ""
             raise VaultDownError(f"{key}{type(error).__name__}: {one_line(str(error))}") from None
@@ -201,11 +202,6 @@ def _error_text(error: VaultError) -> str:
     """Returns Vault's own error text, without the URL that hvac adds. It does not repeat what was sent."""
     errors = [str(line) for line in error.errors or ()]
     return one_line("; ".join(errors)) or one_line(str(error.text or "")) or type(error).__name__
-
-
-def _describe_connection_error(error: requests.RequestException) -> str:
-    setting = " (vault-ca-file, vault-address)" if isinstance(error, requests.exceptions.SSLError) else ""
-    return describe_connection_error(error) + setting
 
 
 class _TlsAdapter(HTTPAdapter):

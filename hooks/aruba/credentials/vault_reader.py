@@ -134,7 +134,7 @@ class VaultReader:
         login = self._ensure_login(config, "")
         try:
             return self._read_with(login, tenant)
-        except ReadDeniedError as denied:
+        except ReadDeniedError:
             age = self._clock.monotonic() - login.logged_in_at
             if age < MIN_AGE_FOR_RELOGIN and self._vault.is_token_valid(config, login.lease.token):
                 raise
@@ -142,7 +142,9 @@ class VaultReader:
                 raise self._explain_rejected_token() from None
             new_login = self._ensure_login(config, login.lease.token)
             if new_login.lease.token == login.lease.token:
-                raise self._explain_denial(denied, config, login.lease.token) from None
+                if self._vault.is_token_valid(config, login.lease.token):  # it lacks the permission
+                    raise
+                raise LoginRefusedError("the token in vault-token-file is no longer valid") from None
         try:
             return self._read_with(new_login, tenant)
         except ReadDeniedError:
@@ -166,14 +168,6 @@ class VaultReader:
             return VaultDownError(f"it does not know the token that it has just issued. If this lasts, {advice}")
         return LoginRefusedError(f"it rejects each new token: {advice}")
 
-    def _explain_denial(
-        self, denied: ReadDeniedError, config: VaultConfig, token: str
-    ) -> ReadDeniedError | LoginRefusedError:
-        """Returns why the token in `vault-token-file` was denied: it has no permission, or it is invalid."""
-        if self._vault.is_token_valid(config, token):
-            return denied
-        return LoginRefusedError("the token in vault-token-file is no longer valid")
-
     def _ensure_login(self, config: VaultConfig, denied_token: str) -> _Login:
         """Returns a login whose token is not `denied_token`. Only one of several parallel callers logs in."""
         with self._lock:
@@ -184,10 +178,8 @@ class VaultReader:
                 return login
             try:
                 return self._renew(login, now)
-            except (
-                LoginRefusedError,
-                VaultDownError,
-            ):  # the old token is still valid; the other waiting threads must not each retry
+            except (LoginRefusedError, VaultDownError):
+                # The old token is still valid. The other waiting threads must not each retry.
                 self._login = login._replace(renew_at=self._clock.monotonic() + DOWN_BACKOFF)
                 return self._login
 

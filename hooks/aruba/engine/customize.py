@@ -21,11 +21,10 @@ def related_rules(kind: Kind, catalog: Catalog, parent: Parent) -> list[RelatedR
     rules = [RelatedRule(apiVersion="v1", resource="namespaces", names=[own_namespace])] if own_namespace else []
     if parent.metadata.deleting:
         return rules + list(_dependent_rules(kind, catalog, parent.metadata.uid))
-    referenced: dict[tuple[str, str], list[str]] = {}
+    referenced: dict[tuple[str, str], set[str]] = {}
     for field, ref in named_references(kind, parent.spec, own_namespace):
-        names = referenced.setdefault((catalog[field.target_kind].names.plural, ref.namespace), [])
-        if ref.name not in names:
-            names.append(ref.name)
+        plural = catalog[field.target_kind].names.plural
+        referenced.setdefault((plural, ref.namespace), set()).add(ref.name)
     return [
         *rules,
         *(

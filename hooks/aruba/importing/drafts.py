@@ -68,11 +68,11 @@ def build_drafts(
             meta = item["metadata"]
             drafts[key] = ObjectDraft(drafts[key].resource, meta["name"], shared, {}, meta["namespace"])
     for draft in drafts.values():  # owners come first, so a region reaches all levels
-        _copy_from_targets(draft, drafts)
+        for target in _referenced_drafts(draft, drafts):
+            _fill_shared_fields(draft, target, fix_case=True)
     for user in drafts.values():
-        for key in _all_targets(user):
-            if key in drafts:
-                _fill_shared_fields(drafts[key], user, fix_case=False)
+        for target in _referenced_drafts(user, drafts):
+            _fill_shared_fields(target, user, fix_case=False)
     return drafts
 
 
@@ -106,14 +106,8 @@ def _naming_reference(
     return {field.name: keys} if keys else {}
 
 
-def _copy_from_targets(draft: ObjectDraft, drafts: Drafts) -> None:
-    for key in _all_targets(draft):
-        if key in drafts:
-            _fill_shared_fields(draft, drafts[key], fix_case=True)
-
-
-def _all_targets(draft: ObjectDraft) -> list[ResourceKey]:
-    return [key for keys in draft.targets.values() for key in keys]
+def _referenced_drafts(draft: ObjectDraft, drafts: Drafts) -> list[ObjectDraft]:
+    return [drafts[key] for keys in draft.targets.values() for key in keys if key in drafts]
 
 
 def _fill_shared_fields(draft: ObjectDraft, other: ObjectDraft, *, fix_case: bool) -> None:

@@ -142,10 +142,8 @@ def in_long_form(kind: Kind, catalog: Catalog, parent: Parent, visible: Related)
                 other = _find_object(catalog[source.target_kind], source, ref, visible, Installation())
                 spec[field.name] = other.spec.get(field.name) or spec.get(field.name)
     if kind.source and kind.owner and spec.get(kind.owner.name) is None and (owner := _recorded_owner(parent.metadata)):
-        spec[kind.owner.name] = {
-            "name": owner.name,
-            "namespace": owner.namespace,
-        }  # a restored copy whose source is gone
+        # This is a restored copy whose source is gone.
+        spec[kind.owner.name] = {"name": owner.name, "namespace": owner.namespace}
     return parent if spec == parent.spec else parent.model_copy(update={"spec": spec})
 
 

@@ -126,9 +126,8 @@ async def check_references_ready(ctx: Context, cloud: CloudPort) -> Failure | No
     For every kind, a reference that the request gives only by name is checked too. If a database was dropped and
     created again, the request would otherwise copy the new one, or grant access to it, in the name of the old one.
     """
-    for reference in (
-        other for other in ctx.references.objects if ctx.kind.invocation or other.kind.collection.by_name
-    ):
+    checked = (other for other in ctx.references.objects if ctx.kind.invocation or other.kind.collection.by_name)
+    for reference in checked:
         live = await _read_reference(ctx, reference, ctx.now, cloud)
         if isinstance(live, Failure):
             return live

@@ -373,9 +373,8 @@ def _adoptable_copies(ctx: Context, rows: list[Live]) -> list[Live]:
 
 def _match_by_tag(ctx: Context, rows: list[Live]) -> Observation | None:
     """Looks for the resource that a request of this object created, or may have created."""
-    if reappeared := [
-        row for row in rows if has_reappeared(ctx, row) and state_of(ctx, row) is not StateClass.DELETING
-    ]:
+    reappeared = [row for row in rows if has_reappeared(ctx, row) and state_of(ctx, row) is not StateClass.DELETING]
+    if reappeared:
         return Observation(ResourceState.ADOPTABLE, reappeared[0])
     owners = [(row, ownership_of(ctx, row)) for row in rows]
     ours = [row for row, ownership in owners if ownership is Ownership.OURS]

@@ -152,10 +152,8 @@ def missing_evidence(ctx: Context, live: Live) -> list[str]:
 
 def is_recreated_by_restore(ctx: Context, live: Live) -> bool:
     """Whether a restore of this operator has just given the resource a new creation time, and so a new ID."""
-    sent_at, created = (
-        parse_time(recorded_value(ctx.parent.metadata, OVERWRITTEN_AT)),
-        parse_time(live.meta("creationDate")),
-    )
+    sent_at = parse_time(recorded_value(ctx.parent.metadata, OVERWRITTEN_AT))
+    created = parse_time(live.meta("creationDate"))
     if sent_at is None or created is None or ctx.previous.phase != Phase.ACTIVE or not ctx.kind.collection.by_name:
         return False
     return live.name == ctx.name and sent_at - ctx.settings.create_window <= created <= sent_at + LONGEST_RESTORE
