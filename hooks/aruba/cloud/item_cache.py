@@ -136,8 +136,9 @@ class ItemCache:
         body = read_json(response.body)
         path, _, item_id = url.rpartition("/")
         live = self._parser.parse(path, body) if isinstance(body, dict) else None
-        is_same_name = live is not None and strip_id_suffix(item_id).lower() == live.name.lower() != item_id.lower()
-        if live is not None and is_same_name and item_id != live.id:
+        has_other_id = live is not None and item_id != live.id
+        is_namesake = live is not None and strip_id_suffix(item_id).lower() == live.name.lower() != item_id.lower()
+        if has_other_id and is_namesake:
             return ItemRead(None, started)  # another resource has this name now
         if live is None or last_segment(url) not in (live.id.lower(), live.name.lower()):
             text = f"the response to GET {url} (HTTP {response.status}) does not contain this resource"

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable
 from functools import partial
 
 from hooks.aruba.engine.customize import related_rules
@@ -50,19 +50,16 @@ def _controller_for(
     cache: ReplicaCache,
     delayer: ReplyDelayer,
 ) -> Controller:
-    def webhook(finalizing: bool) -> Callable[[SyncCall], Awaitable[Reply]]:
-        async def run(call: SyncCall) -> Reply:
-            if call.finalizing != finalizing:
-                call = call.model_copy(update={"finalizing": finalizing})
-            try:
-                return await delayer.reconcile_through_polls(
-                    call, lambda: reconcile(kind, catalog, call, ports, settings(), cache)
-                )
-            except Exception as error:
-                _record_internal_error(call.parent, error, ports)
-                raise
-
-        return run
+    async def run(call: SyncCall, *, finalizing: bool) -> Reply:
+        if call.finalizing != finalizing:
+            call = call.model_copy(update={"finalizing": finalizing})
+        try:
+            return await delayer.reconcile_through_polls(
+                call, lambda: reconcile(kind, catalog, call, ports, settings(), cache)
+            )
+        except Exception as error:
+            _record_internal_error(call.parent, error, ports)
+            raise
 
     def customize(call: CustomizeCall) -> CustomizeReply:
         return CustomizeReply(relatedResources=related_rules(kind, catalog, call.parent))
@@ -71,8 +68,8 @@ def _controller_for(
         kind.names.plural,
         kind.names.kind,
         API_VERSION,
-        sync=webhook(False),
-        finalize=webhook(True),
+        sync=partial(run, finalizing=False),
+        finalize=partial(run, finalizing=True),
         customize=customize,
         reply_delay=delayer.delay,
         unmetered_related={

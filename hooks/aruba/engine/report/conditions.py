@@ -44,8 +44,10 @@ def build_conditions(assessment: Assessment, report: PassReport, ended: datetime
         if report.stalled
         else Condition("Stalled", "False", "NotStalled", "", generation)
     )
-    if report.ready_reason == "ChangeRefused" or "ChangeRefused" in previous.conditions:
-        by_type["ChangeRefused"] = _change_refused_condition(report, text, generation)
+    if report.ready_reason == "ChangeRefused":
+        by_type["ChangeRefused"] = Condition("ChangeRefused", "True", "FieldsFixed", text, generation)
+    elif "ChangeRefused" in previous.conditions:
+        by_type["ChangeRefused"] = Condition("ChangeRefused", "False", "NothingRefused", "", generation)
     if report.ready_reason == "Suspended" or "Suspended" in previous.conditions:
         suspension = text if report.ready_reason == "Suspended" else ""
         by_type["Suspended"] = _build_suspended(suspension, generation)
@@ -65,12 +67,6 @@ def _past_phase_condition(report: PassReport, previous: PreviousStatus, name: st
     if report.reason is Reason.FAILED and before.get("status") == "True" and name in TIMED:  # it timed out
         reason, message = Reason.FAILED, report.error
     return Condition(name, "False", reason, message, int(before.get("observedGeneration") or 0))
-
-
-def _change_refused_condition(report: PassReport, text: str, generation: int) -> Condition:
-    if report.ready_reason == "ChangeRefused":
-        return Condition("ChangeRefused", "True", "FieldsFixed", text, generation)
-    return Condition("ChangeRefused", "False", "NothingRefused", "", generation)
 
 
 def _build_suspended(message: str, generation: int) -> Condition:

@@ -138,7 +138,7 @@ def describe_retry(assessment: Assessment, sent_at: datetime) -> str:
     return f"{LOOKUP_NOTICE} {then} at {format_time(sent_at + assessment.settings.create_window)}"
 
 
-def report_listing_incomplete(assessment: Assessment) -> PassReport:
+def report_listing_incomplete() -> PassReport:
     text = (
         "The cloud returned an incomplete list, which does not show whether the resource already exists; "
         f"the operator reads it again within {requeue.POLL_INTERVAL:.0f} seconds"

@@ -357,9 +357,8 @@ def _report_blocked(assessment: Assessment, prefix: str, blockers: tuple[OtherOb
         names = assessment.previous.message.objects or names
     text = prefix + list_first([f"{name} (Failed)" if name in failed else str(name) for name in names])
     progressed = _has_fewer_blockers(assessment, blockers) or _have_blockers_progressed(assessment, blockers)
-    restart = progressed and not recent
-    report = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, reason, restart=restart, after=requeue.MAX_WAIT)
-    return report._replace(objects=names)
+    restart = not _has_started(assessment) or (progressed and not recent)
+    return PassReport(Phase.DELETING, Reason.SHALL_SYNCHRONIZE, text, reason, restart_clock=restart, objects=names)
 
 
 def _was_recently_reported(assessment: Assessment, ready_reason: str) -> bool:

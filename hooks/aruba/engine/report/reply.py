@@ -232,7 +232,7 @@ def _report_waiting(assessment: Assessment) -> PassReport | RetryLater:
         if sent:
             return report_outcome_unknown(assessment)
         if state.resource is ResourceState.NOT_FOUND:
-            return report_listing_incomplete(assessment)
+            return report_listing_incomplete()
     if state.references is ReferenceState.INVALID or state.history is History.INVALID:
         return report_blocked(assessment)
     if not assessment.previous.phase:

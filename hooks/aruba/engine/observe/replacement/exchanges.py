@@ -8,7 +8,6 @@ status records.
 """
 
 from collections.abc import Callable, Hashable, Iterable, Mapping
-from contextlib import suppress
 from typing import TypeVar
 
 from hooks.aruba.engine.observe.differences.diff import Diff, PendingChange
@@ -20,10 +19,9 @@ from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, list_kind
 from hooks.aruba.model.digest import digest
 from hooks.aruba.model.fields import FieldSpec
-from hooks.aruba.model.kind import Kind
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import if_readable
 from hooks.common.reconcile.ports import KubePort
 
 Thing = TypeVar("Thing", bound=Hashable)
@@ -71,14 +69,11 @@ async def _find_held_ids(ctx: Context, field: FieldSpec, kube: KubePort) -> set[
     """Returns the IDs of this field's kind that other objects of any kind occupy. A failed list contributes none."""
     kinds = ctx.catalog.linking_users(ctx.catalog[field.target_kind])
     holding = [(kind, fields) for kind in kinds if (fields := [f for f in kind.uses(field.target_kind) if f.exclusive])]
+    lists = await kube.gather(if_readable(list_kind(kind, kube)) for kind, _ in holding)
     held: set[str] = set()
-
-    async def add_held(kind: Kind, fields: list[FieldSpec]) -> None:
-        with suppress(RequestFailed):
-            others = [other for other in await list_kind(kind, kube) if other.uid != ctx.parent.metadata.uid]
-            held.update(*(other.recorded_ids(f) for other in others for f in fields))
-
-    await kube.gather(add_held(kind, fields) for kind, fields in holding)
+    for (_, fields), listed in zip(holding, lists, strict=True):
+        others = [other for other in listed or () if other.uid != ctx.parent.metadata.uid]
+        held.update(*(other.recorded_ids(f) for other in others for f in fields))
     return held
 
 
