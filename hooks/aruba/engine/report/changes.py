@@ -134,9 +134,10 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
         parts += assessment.diff.protected
         parts += [_describe_drift(assessment)] if assessment.diff.drift else []
         reason = "DetachBlocked" if assessment.diff.protected else "Drifted"
-        reason = "ChangeRefused" if assessment.diff.immutable else reason
-        stalled = bool(assessment.diff.immutable or assessment.diff.protected)
-        return _active_report(assessment, Message.join(parts, ". "), reason, "False", stalled)
+        refused = bool(assessment.diff.immutable)
+        stalled = refused or bool(assessment.diff.protected)
+        message = Message.join(parts, ". ")
+        return _active_report(assessment, message, "ChangeRefused" if refused else reason, "False", stalled)
     if error := secret_error(assessment):
         message = Message(f"The operator sends no new value, because {error}", assessment.secret.advice)
         return _active_report(assessment, message, "SecretUnavailable", "False", True)
