@@ -228,7 +228,7 @@ def _is_restored_or_named(name: str) -> Condition:
     """A Component does not apply unchanged manifests again in a release, but it must say what it has left."""
 
     async def is_met(namespace: DrillNamespace, side: Side) -> bool:
-        states = (_has_replicas(name, 1), message_names(f"/{name}. To restore"))
+        states = (_has_replicas(name, 1), message_names(f"/{name}. To undo the edits"))
         return any([await state.is_met(namespace, side) for state in states])
 
     return Condition("the edit is restored or named", is_met)
