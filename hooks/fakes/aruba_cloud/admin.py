@@ -5,7 +5,6 @@ Other tools use these calls, so paths and JSON fields must not change. The app s
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable, Mapping
 from typing import Any, Literal
 
@@ -247,6 +246,6 @@ def _describe_error(error: Exception) -> str:
     if isinstance(error, ApiError) and error.findings:
         return "; ".join(f"{field}: {message}" for field, message in error.findings)
     if isinstance(error, ValidationError):
-        found = json.loads(error.json(include_url=False, include_context=False))
+        found = error.errors()
         return "; ".join(": ".join([*filter(None, [".".join(map(str, item["loc"]))]), item["msg"]]) for item in found)
     return str(error)

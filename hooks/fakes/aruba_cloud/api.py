@@ -16,7 +16,7 @@ from starlette.routing import Route
 
 from hooks.fakes.aruba_cloud.calls import read_body
 from hooks.fakes.aruba_cloud.errors import ApiError, forbidden, method_not_allowed, not_found
-from hooks.fakes.aruba_cloud.resource import Kind, Resource
+from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
 from hooks.fakes.aruba_cloud.world import World
 
 ORIGINAL_PATH = "original_path"  # scope member: the path before the conversion to lower case
@@ -63,6 +63,14 @@ async def handle_error(world: World, request: Request, raised: Exception) -> Res
     instance = request.scope.get(ORIGINAL_PATH, request.url.path)
     body = error.body(instance, world.ids.trace(), world.quirks.error_shape)
     return JSONResponse(body, error.status)
+
+
+def created_response(world: World, body: Json) -> Response:
+    """Returns the response to a create, without its body if the quirk `thinCreate` says so."""
+    thin = world.quirks.thin_create
+    if thin in ("noBody", "204"):
+        return Response(status_code=204 if thin == "204" else 201)
+    return JSONResponse(body, 201)
 
 
 def can_see_project(request: ApiRequest, project: Resource) -> bool:

@@ -12,7 +12,7 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from hooks.fakes.aruba_cloud import bodies, lifecycle, listing
-from hooks.fakes.aruba_cloud.api import ApiRequest, Handler, can_see_project, endpoint, locate
+from hooks.fakes.aruba_cloud.api import ApiRequest, Handler, can_see_project, created_response, endpoint, locate
 from hooks.fakes.aruba_cloud.errors import forbidden, invalid, not_found, not_settled, wrong_state
 from hooks.fakes.aruba_cloud.ignored_members import ignoring_change, ignoring_create, with_own_values
 from hooks.fakes.aruba_cloud.omissions import with_omissions
@@ -20,6 +20,9 @@ from hooks.fakes.aruba_cloud.resource import TRANSITORY_STATES, Json, Kind, Reso
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.validation import BodyReader, read_name, read_region, read_tags
 from hooks.fakes.aruba_cloud.world import World
+
+Subroutes = Mapping[str, Mapping[str, Handler]]
+"""Handlers by the rest of the path, in lower case, and by HTTP method."""
 
 
 class Collection:
@@ -37,8 +40,13 @@ class Collection:
         pattern = self.kind.pattern
         create = ignoring_create(self.world, self.kind, self.handle_create)
         handlers = {"GET": omitting("list", self.handle_list), "POST": omitting("create", create)}
-        collection = endpoint(self.world, pattern, handlers)
-        return [collection, endpoint(self.world, f"{pattern}/{{{self.kind.name.lower()}}}", item_handlers)]
+        item = f"{pattern}/{{{self.kind.name.lower()}}}"
+        below = [endpoint(self.world, f"{item}/{path}", by_method) for path, by_method in self.subroutes().items()]
+        return [endpoint(self.world, pattern, handlers), endpoint(self.world, item, item_handlers), *below]
+
+    def subroutes(self) -> Subroutes:
+        """Returns the calls below the path of one resource."""
+        return {}
 
     def as_change(self, handler: Handler) -> Handler:
         """Applies the quirk `ignored` to a handler that changes a resource."""
@@ -51,7 +59,7 @@ class Collection:
     def handle_list(self, request: ApiRequest) -> Response:
         items = self._listed_resources(request)
         if self.rules.supports_filter or self.world.quirks.network_filter:
-            items = self._apply_filter(items, request.query.get("filter"))
+            items = listing.apply_filter(items, self.body, request.query)
         return JSONResponse(listing.build_page(items, self._list_entry, request.path, request.query, self.world.quirks))
 
     def handle_create(self, request: ApiRequest) -> Response:
@@ -70,13 +78,11 @@ class Collection:
         if tag_loss := self.world.quirks.drops_tags.get(self.kind.name):
             resource.hidden["dropped_tags"], resource.tags = resource.tags, []
             body = body if tag_loss in ("afterCreate", "untilUpdate") else self.body(resource)
-        if thin_create in ("noBody", "204"):
-            return Response(status_code=204 if thin_create == "204" else 201)
         if thin_create == "noUri":
             body["metadata"].pop("uri", None)
         if thin_create == "noStatus":
             body.pop("status", None)
-        return JSONResponse(body, 201)
+        return created_response(self.world, body)
 
     def handle_get(self, request: ApiRequest) -> Response:
         resource = locate(self.world, request, self.kind)
@@ -211,12 +217,6 @@ class Collection:
                 item for item in self.world.store if item.parent is parent and item.kind is self.kind and item.deleted
             ]
         return found
-
-    def _apply_filter(self, items: list[Resource], text: str | None) -> list[Resource]:
-        if not text:
-            return items
-        matches = listing.parse_filter(text)
-        return [item for item in items if matches(self.body(item))]
 
     def _is_deleted_but_visible(self, resource: Resource, request: ApiRequest) -> bool:
         if resource.deleted is None:

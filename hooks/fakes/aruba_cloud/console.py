@@ -9,8 +9,8 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
+from hooks.fakes.aruba_cloud import lifecycle
 from hooks.fakes.aruba_cloud.collection import Collection
-from hooks.fakes.aruba_cloud.compute.server import bind_resource
 from hooks.fakes.aruba_cloud.database.contents import NamedCollection
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
 from hooks.fakes.aruba_cloud.validation import REGION, last_segment
@@ -89,7 +89,7 @@ def change_resource(world: World, resource: Resource, changes: ResourceChange) -
         resource.tags = metadata.pop("tags")
     resource.overrides |= metadata
     for other in changes.uses:
-        bind_resource(resource, require_existing(world, other), world.now())
+        lifecycle.bind_resource(resource, require_existing(world, other), world.now())
 
 
 def require_existing(world: World, resource_id: str) -> Resource:

@@ -12,6 +12,8 @@ _RFC = "https://tools.ietf.org/html/rfc9110#section-15.5."
 _TYPES = {400: _RFC + "1", 401: _RFC + "2", 403: _RFC + "4", 404: _RFC + "5", 405: _RFC + "6"}
 _ERROR_KEYS = {1: ("field", "message"), 2: ("fieldName", "errorMessage"), 3: ("propertyName", "errorMessage")}
 DICTIONARY_SHAPE = 4
+NO_FLAVOR = "Product not found in catalog"
+OTHER_VPC = "not in this vpc"
 
 
 class ApiError(Exception):
@@ -70,6 +72,11 @@ def not_settled(label: str) -> ApiError:
 
 def in_use() -> ApiError:
     return dependency("used by another resource")
+
+
+def boot_volume_in_use() -> ApiError:
+    """Returned for every PUT on a server (api §8.9), and for a create whose boot volume already has a server."""
+    return dependency("BootVolume in use")
 
 
 def has_dependents(field: str, text: str) -> ApiError:

@@ -24,7 +24,7 @@ from hooks.fakes.aruba_cloud import lifecycle
 from hooks.fakes.aruba_cloud.api import ApiRequest, Handler
 from hooks.fakes.aruba_cloud.errors import ApiError
 from hooks.fakes.aruba_cloud.quirks import RequestType
-from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource, unlink
+from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
 from hooks.fakes.aruba_cloud.validation import last_segment
 from hooks.fakes.aruba_cloud.world import World
 
@@ -151,8 +151,7 @@ def _disown(world: World, resource: Resource, member: str, body: Json) -> None:
     requested = [leaf for value in _values_at(body, member.split(".")) for leaf in _leaves(value)]
     resource.disowned[member] = {value: _own_value(world, resource.kind, value) for value in requested}
     for other in filter(None, (_named_resource(world, value) for value in requested)):
-        unlink(resource, other)
-        lifecycle.refresh_state(other, world.now())
+        lifecycle.unbind_resource(resource, other, world.now())
 
 
 def _has(body: Any, member: str) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from functools import partial
 
-from hooks.fakes.aruba_cloud.resource import OnDone, Resource
+from hooks.fakes.aruba_cloud.resource import OnDone, Resource, link, unlink
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds, TransitionDuration
 from hooks.fakes.aruba_cloud.world import World
 
@@ -47,6 +47,16 @@ def begin_failing(world: World, resource: Resource, reason: str) -> None:
 
     resource.enter("InCreation", world.now())
     world.timeline.start(resource, world.timings.duration(resource.kind.name, "create"), on_done, world.now())
+
+
+def bind_resource(user: Resource, other: Resource, when: datetime) -> None:
+    link(user, other)
+    refresh_state(other, when)
+
+
+def unbind_resource(user: Resource, other: Resource, when: datetime) -> None:
+    unlink(user, other)
+    refresh_state(other, when)
 
 
 def refresh_state(resource: Resource, when: datetime) -> None:

@@ -11,9 +11,9 @@ from urllib.parse import urlencode
 from hooks.fakes.aruba_cloud.bodies import dig
 from hooks.fakes.aruba_cloud.errors import invalid, not_found
 from hooks.fakes.aruba_cloud.quirks import Quirks
+from hooks.fakes.aruba_cloud.resource import Json
 
 T = TypeVar("T")
-Json = dict[str, Any]
 Predicate = Callable[[Json], bool]
 
 DEFAULT_LIMIT = 100
@@ -34,7 +34,14 @@ _EQUALITY_OPERATORS: Mapping[str, Callable[[Any, Any], bool]] = {
 }
 
 
-def parse_filter(text: str) -> Predicate:
+def apply_filter(items: list[T], to_json: Callable[[T], Json], query: Mapping[str, str]) -> list[T]:
+    if not query.get("filter"):
+        return items
+    matches = _parse_filter(query["filter"])
+    return [item for item in items if matches(to_json(item))]
+
+
+def _parse_filter(text: str) -> Predicate:
     """Parses `field:op(args)` conditions, joined by `;` or `,filter=`. All must match. Raises a 400 for other input."""
     clauses = [part for joined in text.split(",filter=") for part in _split_clauses(joined) if part.strip()]
     predicates = [_parse_clause(clause) for clause in clauses]

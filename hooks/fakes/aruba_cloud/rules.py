@@ -26,10 +26,6 @@ class CreateRequest:
             raise LookupError("a project has no parent project")
         return self.parent.project
 
-    def check(self) -> None:
-        """Raises a 400 error if any part of the body is invalid (all readers share one list of findings)."""
-        self.properties.check()
-
 
 class KindRules:
     """One kind: facts about its API as class variables, behaviour as methods to override."""

@@ -36,6 +36,10 @@ class Timings:
             operation = _FALLBACK[operation]
         return of_kind.get(operation, Immediately())
 
+    def warm_up_seconds(self, kind: str) -> float:
+        duration = self.duration(kind, "warmUp")
+        return duration.seconds if isinstance(duration, AfterSeconds) else 0
+
 
 def _build_timings(column: int) -> Timings:
     table = {kind: {op: _from_seconds(row[column]) for op, row in ops.items()} for kind, ops in _SECONDS.items()}

@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection
 from typing import Any
 
-from hooks.fakes.aruba_cloud.errors import FieldError, dependency, invalid
+from hooks.fakes.aruba_cloud.errors import FieldError, dependency, invalid, not_settled
 from hooks.fakes.aruba_cloud.resource import Kind, Resource
 from hooks.fakes.aruba_cloud.world import World
 
@@ -137,11 +137,34 @@ def last_segment(uri: str) -> str:
     return uri.rstrip("/").rpartition("/")[2].lower()
 
 
-def resolve_uri(world: World, project: Resource, kind: Kind, uri: str | None, label: str) -> Resource | None:
-    """Finds the resource that a URI refers to. Returns None without a URI, and raises an error if none is found."""
-    if uri is None:
-        return None
-    found = world.store.find(last_segment(uri))
+def resolve_uri(world: World, project: Resource, kind: Kind, uri: str | None, label: str) -> Resource:
+    """Returns the referenced resource; raises an error if it is missing."""
+    found = world.store.find(last_segment(uri or ""))
     if found is None or found.kind is not kind or found.project is not project or not world.is_readable(found):
         raise dependency(f"{label} not found")
     return found
+
+
+def require_resource(world: World, project: Resource, kind: Kind, uri: str | None, label: str) -> Resource:
+    """Returns the referenced resource; raises an error if it is missing or not ready."""
+    found = resolve_uri(world, project, kind, uri, label)
+    require_ready(found, label)
+    return found
+
+
+def require_unused(world: World, project: Resource, kind: Kind, uri: str | None, label: str) -> Resource:
+    """Returns the referenced volume or elastic IP; raises an error if it is missing, not ready, or in use."""
+    found = resolve_uri(world, project, kind, uri, label)
+    check_unused(found, label)
+    return found
+
+
+def require_ready(found: Resource | None, label: str) -> Resource | None:
+    if found is not None and not found.settled:
+        raise not_settled(label)
+    return found
+
+
+def check_unused(resource: Resource, label: str) -> None:
+    if resource.state != "NotUsed":
+        raise not_settled(label)

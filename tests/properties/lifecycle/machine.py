@@ -15,8 +15,7 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, pr
 
 from hooks.common.http import ConnectError, Request, Response
 from hooks.fakes.aruba_cloud import ADMIN_PATH
-from hooks.fakes.aruba_cloud.compute.server import bind_resource
-from hooks.fakes.aruba_cloud.lifecycle import refresh_state
+from hooks.fakes.aruba_cloud.lifecycle import bind_resource, refresh_state
 from hooks.fakes.aruba_cloud.resource import unlink
 from tests.properties.lifecycle import choices
 from tests.properties.lifecycle.choices import SPECS, manifest

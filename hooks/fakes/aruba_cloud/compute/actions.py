@@ -11,14 +11,14 @@ from datetime import datetime
 
 from hooks.fakes.aruba_cloud import lifecycle
 from hooks.fakes.aruba_cloud.compute import references
-from hooks.fakes.aruba_cloud.compute.server import assign_addresses, bind_resource
+from hooks.fakes.aruba_cloud.compute.server import assign_addresses
 from hooks.fakes.aruba_cloud.errors import dependency, not_settled, wrong_state
 from hooks.fakes.aruba_cloud.network.elasticip import ELASTIC_IP
 from hooks.fakes.aruba_cloud.network.security import SECURITY_GROUP
 from hooks.fakes.aruba_cloud.network.subnet import SUBNET
-from hooks.fakes.aruba_cloud.resource import TRANSITORY_STATES, Json, Kind, Resource, unlink
+from hooks.fakes.aruba_cloud.resource import TRANSITORY_STATES, Json, Kind, Resource
 from hooks.fakes.aruba_cloud.storage.volume import VOLUME
-from hooks.fakes.aruba_cloud.validation import BodyReader, last_segment
+from hooks.fakes.aruba_cloud.validation import BodyReader, last_segment, require_unused
 from hooks.fakes.aruba_cloud.world import World
 
 Action = Callable[[World, Resource, BodyReader], None]
@@ -94,9 +94,7 @@ def refuse_while_changing(server: Resource) -> None:
 
 
 def _require_unused(world: World, server: Resource, kind: Kind, uri: str) -> Resource:
-    found = references.require_resource(world, server.project, kind, uri, kind.typology)
-    references.check_unused(found, kind.typology)
-    return found
+    return require_unused(world, server.project, kind, uri, kind.typology)
 
 
 def _require_attached(server: Resource, kind: Kind, uri: str) -> Resource:
@@ -127,10 +125,9 @@ def _begin_attachment(
 def _relink_callback(server: Resource, to_add: list[Resource], to_remove: list[Resource]) -> Callable[[datetime], None]:
     def on_done(time: datetime) -> None:
         for other in to_remove:
-            unlink(server, other)
-            lifecycle.refresh_state(other, time)
+            lifecycle.unbind_resource(server, other, time)
         for other in to_add:
             if other.alive:
-                bind_resource(server, other, time)
+                lifecycle.bind_resource(server, other, time)
 
     return on_done

@@ -3,9 +3,8 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from hooks.fakes.aruba_cloud.compute.errors import OTHER_VPC, boot_volume_in_use
 from hooks.fakes.aruba_cloud.compute.keypair import KEY_PAIR
-from hooks.fakes.aruba_cloud.errors import dependency, not_settled
+from hooks.fakes.aruba_cloud.errors import OTHER_VPC, boot_volume_in_use
 from hooks.fakes.aruba_cloud.network.elasticip import ELASTIC_IP
 from hooks.fakes.aruba_cloud.network.security import SECURITY_GROUP
 from hooks.fakes.aruba_cloud.network.subnet import SUBNET
@@ -13,7 +12,7 @@ from hooks.fakes.aruba_cloud.network.vpc import VPC
 from hooks.fakes.aruba_cloud.resource import Kind, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest
 from hooks.fakes.aruba_cloud.storage.volume import VOLUME
-from hooks.fakes.aruba_cloud.validation import BodyReader, resolve_uri
+from hooks.fakes.aruba_cloud.validation import BodyReader, check_unused, require_resource, resolve_uri
 from hooks.fakes.aruba_cloud.world import World
 
 
@@ -38,8 +37,9 @@ def read_references(world: World, request: CreateRequest) -> ServerReferences:
     reader, project = request.properties, request.project
     vpc = require_resource(world, project, VPC, reader.uri("vpc", required=True), "vpc")
     boot_volume = require_resource(world, project, VOLUME, reader.uri("bootVolume", required=True), "bootVolume")
-    key_pair = require_ready(resolve_uri(world, project, KEY_PAIR, reader.uri("keyPair"), "keyPair"), "keyPair")
-    elastic_ip = resolve_uri(world, project, ELASTIC_IP, reader.uri("elasticIp"), "elasticIp")
+    key_uri, address_uri = reader.uri("keyPair"), reader.uri("elasticIp")
+    key_pair = require_resource(world, project, KEY_PAIR, key_uri, "keyPair") if key_uri else None
+    elastic_ip = resolve_uri(world, project, ELASTIC_IP, address_uri, "elasticIp") if address_uri else None
     subnets = require_in_vpc(world, vpc, SUBNET, reader, "subnets")
     groups = require_in_vpc(world, vpc, SECURITY_GROUP, reader, "securityGroups")
     check_boot_volume(reader, boot_volume)
@@ -59,20 +59,6 @@ def _check_lags(world: World, reader: BodyReader, boot_volume: Resource, groups:
     rules = (rule for group in groups for rule in world.store.children(group, "SecurityRule"))
     if any((now - rule.created).total_seconds() < quirks.rule_busies_group for rule in rules):
         reader.add_error("SecurityGroups", "Invalid status")
-
-
-def require_resource(world: World, project: Resource, kind: Kind, uri: str | None, label: str) -> Resource:
-    """Returns the referenced resource; raises an error if it is missing or not ready."""
-    found = require_ready(resolve_uri(world, project, kind, uri or "-", label), label)
-    if found is None:
-        raise dependency(f"{label} not found")
-    return found
-
-
-def require_ready(found: Resource | None, label: str) -> Resource | None:
-    if found is not None and not found.settled:
-        raise not_settled(label)
-    return found
 
 
 def require_in_vpc(world: World, vpc: Resource, kind: Kind, reader: BodyReader, field: str) -> list[Resource]:
@@ -95,8 +81,3 @@ def check_zone(reader: BodyReader, volume: Resource, zone: str | None, field: st
     """Notes an error if the volume is in another zone. A volume without a data center is available in all zones."""
     if volume.properties["dataCenter"] not in (None, zone):
         reader.add_error(field, "volume is in another dataCenter")
-
-
-def check_unused(resource: Resource, label: str) -> None:
-    if resource.state != "NotUsed":
-        raise not_settled(label)

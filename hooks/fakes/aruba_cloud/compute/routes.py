@@ -10,7 +10,7 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from hooks.fakes.aruba_cloud.api import ApiRequest, Handler, endpoint
-from hooks.fakes.aruba_cloud.collection import Collection
+from hooks.fakes.aruba_cloud.collection import Collection, Subroutes
 from hooks.fakes.aruba_cloud.compute import actions
 from hooks.fakes.aruba_cloud.compute.flavors import FLAVORS, flavor_body
 from hooks.fakes.aruba_cloud.compute.keypair import KeyPairRules
@@ -39,13 +39,14 @@ def collections(world: World) -> list[Collection]:
 class ServerCollection(Collection):
     """The collection of servers, with their actions."""
 
-    def routes(self) -> list[Route]:
+    def subroutes(self) -> Subroutes:
         handlers = {name: self.as_change(self._action_handler(action)) for name, action in ACTIONS.items()}
         handlers["password"] = self.handle_password
-        item = f"{self.kind.pattern}/{{cloudserver}}"
-        routes = [endpoint(self.world, f"{item}/{name.lower()}", {"POST": handle}) for name, handle in handlers.items()]
+        return {name.lower(): {"POST": handler} for name, handler in handlers.items()}
+
+    def routes(self) -> list[Route]:
         path = "/providers/aruba.compute/catalog/cloudserverflavors"
-        return [*super().routes(), *routes, endpoint(self.world, path, {"GET": self.handle_flavor_list})]
+        return [*super().routes(), endpoint(self.world, path, {"GET": self.handle_flavor_list})]
 
     def update_handlers(self) -> dict[str, Handler]:
         return super().update_handlers() | {"PATCH": self.handle_patch}

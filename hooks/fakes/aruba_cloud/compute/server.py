@@ -8,11 +8,11 @@ from contextlib import suppress
 from datetime import datetime
 
 from hooks.fakes.aruba_cloud import lifecycle
-from hooks.fakes.aruba_cloud.compute import errors, flavors, references, responses
-from hooks.fakes.aruba_cloud.errors import invalid
+from hooks.fakes.aruba_cloud.compute import flavors, references, responses
+from hooks.fakes.aruba_cloud.errors import NO_FLAVOR, boot_volume_in_use, invalid
 from hooks.fakes.aruba_cloud.network.addresses import lease_address
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
-from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource, link
+from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.validation import ZONES, BodyReader
 from hooks.fakes.aruba_cloud.world import World
@@ -42,7 +42,7 @@ class CloudServerRules(KindRules):
             reader.uri(name, required=True)
         for name in ("subnets", "securityGroups"):
             reader.uris(name, required=not reader.flag("vpcPreset"))
-        request.check()
+        reader.check()
         used = references.read_references(world, request)
         if flavor:
             check_flavor_allowed(world, reader, "flavorName", flavor, used.boot_volume)
@@ -60,7 +60,7 @@ class CloudServerRules(KindRules):
         resource.hidden["userData"] = request.properties.text("userData") or ""
         resource.hidden["halts"] = _powers_off(world, resource.hidden["userData"])
         for other in used:
-            bind_resource(resource, other, world.now())
+            lifecycle.bind_resource(resource, other, world.now())
 
     def on_created(self, world: World, resource: Resource, when: datetime) -> None:
         assign_addresses(world, resource)
@@ -75,7 +75,7 @@ class CloudServerRules(KindRules):
         return body
 
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
-        raise errors.boot_volume_in_use()
+        raise boot_volume_in_use()
 
     def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> OnDone | None:
         """Deletes the boot volume after the server, if the query asks for it."""
@@ -95,7 +95,7 @@ class CloudServerRules(KindRules):
 
 def check_flavor_exists(reader: BodyReader, field: str, flavor: str) -> None:
     if flavor not in flavors.FLAVORS:
-        reader.add_error(field, errors.NO_FLAVOR)
+        reader.add_error(field, NO_FLAVOR)
 
 
 def check_flavor_allowed(world: World, reader: BodyReader, field: str, flavor: str, boot_volume: Resource) -> None:
@@ -112,11 +112,6 @@ def _powers_off(world: World, user_data: str) -> bool:
         with suppress(ValueError):
             user_data = b64decode(user_data, validate=True).decode()
     return user_data.startswith("#") and "poweroff" in user_data
-
-
-def bind_resource(server: Resource, other: Resource, when: datetime) -> None:
-    link(server, other)
-    lifecycle.refresh_state(other, when)
 
 
 def assign_addresses(world: World, server: Resource) -> None:

@@ -7,18 +7,15 @@ from datetime import datetime
 
 from hooks.fakes.aruba_cloud import bodies, lifecycle
 from hooks.fakes.aruba_cloud.collection import Collection
-from hooks.fakes.aruba_cloud.compute.errors import OTHER_VPC
-from hooks.fakes.aruba_cloud.compute.references import require_resource
-from hooks.fakes.aruba_cloud.compute.server import bind_resource
 from hooks.fakes.aruba_cloud.container import kubeconfig, pools
-from hooks.fakes.aruba_cloud.errors import ApiError
+from hooks.fakes.aruba_cloud.errors import OTHER_VPC, ApiError
 from hooks.fakes.aruba_cloud.network import addresses
 from hooks.fakes.aruba_cloud.network.subnet import SUBNET
 from hooks.fakes.aruba_cloud.network.vpc import VPC
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
 from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
-from hooks.fakes.aruba_cloud.validation import REGION, BodyReader, read_billing_plan
+from hooks.fakes.aruba_cloud.validation import REGION, BodyReader, read_billing_plan, require_resource
 from hooks.fakes.aruba_cloud.world import World
 
 KAAS = Kind("KaaS", "kaas", "kaas", PROJECT, "Aruba.Container", binds=True)
@@ -55,7 +52,7 @@ class KaaSRules(KindRules):
         for name, member in (("vpc", "uri"), ("subnet", "uri"), ("securityGroup", "name"), ("nodeCidr", "name")):
             if not reader.nested(name).text(member):
                 reader.add_error(name, f"{name}.{member} must not be empty")
-        request.check()
+        reader.check()
         vpc, _ = _require_network(world, request)
         nodes = BodyReader({"network": {"address": reader.nested("nodeCidr").text("address")}})
         addresses.read_network(nodes, addresses.used_networks(world.store.children(vpc, "Subnet")), required=True)
@@ -77,10 +74,10 @@ class KaaSRules(KindRules):
         )
         resource.hidden |= {"vpc": vpc, "subnet": subnet, "own": parts}
         for item in (vpc, subnet, *parts):
-            bind_resource(resource, item, world.now())
+            lifecycle.bind_resource(resource, item, world.now())
         if world.quirks.cluster_volume:
             resource.hidden["volume"] = self._create_volume(resource)
-            bind_resource(resource, resource.hidden["volume"], world.now())
+            lifecycle.bind_resource(resource, resource.hidden["volume"], world.now())
         kubeconfig.rotate(world, resource)
 
     def on_created(self, world: World, resource: Resource, when: datetime) -> None:

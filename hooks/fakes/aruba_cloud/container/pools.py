@@ -3,7 +3,7 @@
 import re
 
 from hooks.fakes.aruba_cloud.calls import format_time
-from hooks.fakes.aruba_cloud.compute.errors import NO_FLAVOR
+from hooks.fakes.aruba_cloud.errors import NO_FLAVOR
 from hooks.fakes.aruba_cloud.resource import Json
 from hooks.fakes.aruba_cloud.validation import ZONES, BodyReader
 from hooks.fakes.aruba_cloud.world import World

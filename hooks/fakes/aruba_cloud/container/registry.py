@@ -6,23 +6,27 @@ from collections.abc import Mapping
 from datetime import datetime
 
 from starlette.responses import Response
-from starlette.routing import Route
 
 from hooks.fakes.aruba_cloud import bodies, lifecycle
-from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint, locate
-from hooks.fakes.aruba_cloud.collection import Collection
-from hooks.fakes.aruba_cloud.compute.errors import OTHER_VPC
-from hooks.fakes.aruba_cloud.compute.references import check_unused, require_resource
-from hooks.fakes.aruba_cloud.compute.server import bind_resource
+from hooks.fakes.aruba_cloud.api import ApiRequest, locate
+from hooks.fakes.aruba_cloud.collection import Collection, Subroutes
+from hooks.fakes.aruba_cloud.errors import OTHER_VPC
 from hooks.fakes.aruba_cloud.network.addresses import lease_address
 from hooks.fakes.aruba_cloud.network.elasticip import ELASTIC_IP
 from hooks.fakes.aruba_cloud.network.security import SECURITY_GROUP
 from hooks.fakes.aruba_cloud.network.subnet import SUBNET
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
-from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource, unlink
+from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.storage.volume import VOLUME
-from hooks.fakes.aruba_cloud.validation import BodyReader, last_segment, read_billing_plan
+from hooks.fakes.aruba_cloud.validation import (
+    BodyReader,
+    check_unused,
+    last_segment,
+    read_billing_plan,
+    require_resource,
+    require_unused,
+)
 from hooks.fakes.aruba_cloud.world import World
 
 REGISTRY = Kind("ContainerRegistry", "registries", "registry", PROJECT, "Aruba.Container", binds=True)
@@ -48,14 +52,14 @@ class RegistryRules(KindRules):
         stored |= {"adminUser": {"username": user}, "size": reader.choice("size", SIZES, "Small")}
         for name in _REFERENCE_KINDS:
             reader.uri(name, required=True)
-        request.check()
+        reader.check()
         _require_references(world, request)
         return stored
 
     def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         resource.hidden["uses"] = _require_references(world, request)
         for other in resource.hidden["uses"].values():
-            bind_resource(resource, other, world.now())
+            lifecycle.bind_resource(resource, other, world.now())
 
     def on_created(self, world: World, resource: Resource, when: datetime) -> None:
         name, address = f"{resource.id}.registry.invalid", lease_address(resource.hidden["uses"]["subnet"])
@@ -75,12 +79,10 @@ class RegistryRules(KindRules):
         plan = read_billing_plan(properties, resource.properties["billingPlan"]["billingPeriod"])
         properties.check()
         if uri and last_segment(uri) != uses["publicIp"].id:
-            address = require_resource(world, resource.project, ELASTIC_IP, uri, "publicIp")
-            check_unused(address, "publicIp")
-            unlink(resource, uses["publicIp"])
-            lifecycle.refresh_state(uses["publicIp"], world.now())
+            address = require_unused(world, resource.project, ELASTIC_IP, uri, "publicIp")
+            lifecycle.unbind_resource(resource, uses["publicIp"], world.now())
             uses["publicIp"] = address
-            bind_resource(resource, address, world.now())
+            lifecycle.bind_resource(resource, address, world.now())
         resource.properties["billingPlan"] = plan
 
     def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> OnDone | None:
@@ -100,9 +102,8 @@ class RegistryRules(KindRules):
 
 
 class RegistryCollection(Collection):
-    def routes(self) -> list[Route]:
-        reset = f"{self.kind.pattern}/{{containerregistry}}/resetadminpassword"
-        return [*super().routes(), endpoint(self.world, reset, {"PUT": self.handle_password_reset})]
+    def subroutes(self) -> Subroutes:
+        return {"resetadminpassword": {"PUT": self.handle_password_reset}}
 
     def handle_password_reset(self, request: ApiRequest) -> Response:
         """Marks the password as set. Neither the published request nor its response contains it."""

@@ -3,11 +3,10 @@
 from base64 import b64encode
 
 from starlette.responses import JSONResponse, Response
-from starlette.routing import Route
 
 from hooks.fakes.aruba_cloud import bodies, lifecycle
-from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint
-from hooks.fakes.aruba_cloud.collection import Collection
+from hooks.fakes.aruba_cloud.api import ApiRequest
+from hooks.fakes.aruba_cloud.collection import Collection, Subroutes
 from hooks.fakes.aruba_cloud.container import kubeconfig, pools
 from hooks.fakes.aruba_cloud.errors import not_found, wrong_state
 from hooks.fakes.aruba_cloud.resource import Json
@@ -16,13 +15,8 @@ _POOL_FIELD_NAMES = {"minNode": "minCount", "maxNode": "maxCount"}
 
 
 class ClusterCollection(Collection):
-    def routes(self) -> list[Route]:
-        item = f"{self.kind.pattern}/{{kaas}}"
-        return [
-            *super().routes(),
-            endpoint(self.world, f"{item}/download", {"GET": self.handle_download}),
-            endpoint(self.world, f"{item}/nodepools/{{pool}}", {"PUT": self.handle_pool_update}),
-        ]
+    def subroutes(self) -> Subroutes:
+        return {"download": {"GET": self.handle_download}, "nodepools/{pool}": {"PUT": self.handle_pool_update}}
 
     def handle_download(self, request: ApiRequest) -> Response:
         cluster = self.find(request)

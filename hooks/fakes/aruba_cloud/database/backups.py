@@ -7,9 +7,8 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from hooks.fakes.aruba_cloud import bodies, lifecycle
-from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint, locate
-from hooks.fakes.aruba_cloud.collection import Collection
-from hooks.fakes.aruba_cloud.compute.references import require_resource
+from hooks.fakes.aruba_cloud.api import ApiRequest, locate
+from hooks.fakes.aruba_cloud.collection import Collection, Subroutes
 from hooks.fakes.aruba_cloud.database.backup_files import FILES_PATH, data_of, dump_of, handle_file, issue_link
 from hooks.fakes.aruba_cloud.database.contents import DATABASE, find_by_name
 from hooks.fakes.aruba_cloud.database.dbaas import DBAAS
@@ -17,8 +16,7 @@ from hooks.fakes.aruba_cloud.errors import not_found, not_settled
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
-from hooks.fakes.aruba_cloud.transitions import AfterSeconds
-from hooks.fakes.aruba_cloud.validation import ZONES, read_billing_plan, resolve_uri
+from hooks.fakes.aruba_cloud.validation import ZONES, read_billing_plan, require_resource, resolve_uri
 from hooks.fakes.aruba_cloud.world import World
 
 DATABASE_BACKUP = Kind("DBaaSBackup", "backups", "backup", PROJECT, DBAAS.provider)
@@ -34,7 +32,7 @@ class DatabaseBackupRules(KindRules):
         reader = request.properties
         stored = {"dataCenter": reader.choice("dataCenter", ZONES), "billingPlan": read_billing_plan(reader)}
         uri, name = reader.uri("dbaas", required=True), reader.nested("database").text("name", required=True)
-        request.check()
+        reader.check()
         service = require_resource(world, request.project, DBAAS, uri, "dbaas")
         database = find_by_name(world, service, DATABASE, name or "")
         if database is None or world.now() < database.created + _discovery_lag(world):
@@ -47,7 +45,7 @@ class DatabaseBackupRules(KindRules):
         resource.overrides["name"] = f"mysql_{resource.properties['database']['name']}_{resource.created:%Y%m%d%H%M%S}"
         uri = resource.properties["dbaas"]["uri"]
         service = resource.hidden["service"] = resolve_uri(world, resource.project, DBAAS, uri, "dbaas")
-        database = service and find_by_name(world, service, DATABASE, resource.properties["database"]["name"])
+        database = find_by_name(world, service, DATABASE, resource.properties["database"]["name"])
         assert database is not None, "the create was validated"
         resource.hidden["data"] = data_of(database)
         resource.properties["storage"] = {"size": len(dump_of(world, resource))}
@@ -56,12 +54,11 @@ class DatabaseBackupRules(KindRules):
 
 
 class DatabaseBackupCollection(Collection):
+    def subroutes(self) -> Subroutes:
+        return {"restore": {"POST": self.handle_restore}, "download": {"POST": self.handle_download}}
+
     def routes(self) -> list[Route]:
-        path = f"{self.kind.pattern}/{{{self.kind.name.lower()}}}"
-        restore = endpoint(self.world, f"{path}/restore", {"POST": self.handle_restore})
-        download = endpoint(self.world, f"{path}/download", {"POST": self.handle_download})
-        files = Route(f"{FILES_PATH}/{{backup}}", partial(handle_file, self.world))
-        return [*super().routes(), restore, download, files]
+        return [*super().routes(), Route(f"{FILES_PATH}/{{backup}}", partial(handle_file, self.world))]
 
     def handle_download(self, request: ApiRequest) -> Response:
         """Returns a link to the file. The only refusal that the API documents is 404."""
@@ -95,6 +92,4 @@ class DatabaseBackupCollection(Collection):
 
 def _discovery_lag(world: World) -> timedelta:
     """Returns how long a new database is unknown to this service."""
-    duration = world.timings.duration(DATABASE_BACKUP.name, "warmUp")
-    default_lag = duration.seconds if isinstance(duration, AfterSeconds) else 0
-    return timedelta(seconds=world.quirks.database_lag or default_lag)
+    return timedelta(seconds=world.quirks.database_lag or world.timings.warm_up_seconds(DATABASE_BACKUP.name))

@@ -10,7 +10,7 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from hooks.fakes.aruba_cloud import bodies, lifecycle, listing
-from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint, locate
+from hooks.fakes.aruba_cloud.api import ApiRequest, created_response, endpoint, locate
 from hooks.fakes.aruba_cloud.calls import format_time
 from hooks.fakes.aruba_cloud.database.dbaas import DBAAS, backups_of
 from hooks.fakes.aruba_cloud.errors import (
@@ -25,7 +25,6 @@ from hooks.fakes.aruba_cloud.errors import (
 from hooks.fakes.aruba_cloud.ignored_members import ignoring_change, ignoring_create, with_own_values
 from hooks.fakes.aruba_cloud.omissions import with_omissions
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource, link
-from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from hooks.fakes.aruba_cloud.validation import BodyReader
 from hooks.fakes.aruba_cloud.world import World
 
@@ -67,10 +66,8 @@ class NamedCollection:
     def handle_create(self, request: ApiRequest) -> Response:
         parent = _require_settled(self.find_parent(request))
         self.check_ready(parent)
-        resource, thin = self.create_resource(parent, request.body), self.world.quirks.thin_create
-        if thin in ("noBody", "204"):
-            return Response(status_code=204 if thin == "204" else 201)
-        return JSONResponse(self.body(resource), 201)
+        resource = self.create_resource(parent, request.body)
+        return created_response(self.world, self.body(resource))
 
     def handle_get(self, request: ApiRequest) -> Response:
         return JSONResponse(self.body(self.find(request)))
@@ -172,8 +169,7 @@ class UserCollection(NamedCollection):
 
     def _is_warming_up(self, service: Resource) -> bool:
         """Whether the service has only just become `Active`."""
-        duration = self.world.timings.duration(DBAAS.name, "warmUp")
-        lag = self.world.quirks.users_lag or (duration.seconds if isinstance(duration, AfterSeconds) else 0)
+        lag = self.world.quirks.users_lag or self.world.timings.warm_up_seconds(DBAAS.name)
         return "ready" in service.hidden and self.world.now() < service.hidden["ready"] + timedelta(seconds=lag)
 
     def _read_password(self, reader: BodyReader) -> str:

@@ -10,18 +10,23 @@ from collections.abc import Mapping
 from datetime import datetime
 
 from hooks.fakes.aruba_cloud import bodies, lifecycle
-from hooks.fakes.aruba_cloud.compute.errors import NO_FLAVOR, OTHER_VPC
-from hooks.fakes.aruba_cloud.compute.references import check_unused, require_resource
-from hooks.fakes.aruba_cloud.compute.server import bind_resource
+from hooks.fakes.aruba_cloud.errors import NO_FLAVOR, OTHER_VPC
 from hooks.fakes.aruba_cloud.network.addresses import lease_address
 from hooks.fakes.aruba_cloud.network.elasticip import ELASTIC_IP
 from hooks.fakes.aruba_cloud.network.security import SECURITY_GROUP
 from hooks.fakes.aruba_cloud.network.subnet import SUBNET
 from hooks.fakes.aruba_cloud.network.vpc import VPC
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
-from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource, unlink
+from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
-from hooks.fakes.aruba_cloud.validation import ZONES, BodyReader, last_segment, read_billing_plan
+from hooks.fakes.aruba_cloud.validation import (
+    ZONES,
+    BodyReader,
+    last_segment,
+    read_billing_plan,
+    require_resource,
+    require_unused,
+)
 from hooks.fakes.aruba_cloud.world import World
 
 DBAAS = Kind("DBaaS", "dbaas", "dbaas", PROJECT, "Aruba.Database", binds=True)
@@ -56,7 +61,7 @@ class DBaaSRules(KindRules):
         }
         for name in _NETWORK_KINDS:
             reader.nested("networking").text(f"{name}Uri", required=True)
-        request.check()
+        reader.check()
         _require_network(world, request)
         _read_addresses(world, request.project, reader, [])
         return stored | {"engine": _engine_body(engine), "flavor": _flavor_body(flavor)}
@@ -64,7 +69,7 @@ class DBaaSRules(KindRules):
     def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         resource.hidden["network"] = _require_network(world, request)
         for other in resource.hidden["network"].values():
-            bind_resource(resource, other, world.now())
+            lifecycle.bind_resource(resource, other, world.now())
         _set_addresses(world, resource, _read_addresses(world, request.project, request.properties, []))
 
     def on_created(self, world: World, resource: Resource, when: datetime) -> None:
@@ -84,10 +89,8 @@ class DBaaSRules(KindRules):
         if properties.text("dataCenter") != stored["dataCenter"]:
             properties.add_error("DataCenter", "DataCenter cannot be modified")
         for name in _NETWORK_KINDS:
-            if (
-                last_segment(properties.nested("networking").text(f"{name}Uri") or "")
-                != resource.hidden["network"][name].id
-            ):
+            uri = properties.nested("networking").text(f"{name}Uri") or ""
+            if last_segment(uri) != resource.hidden["network"][name].id:
                 properties.add_error(name, f"The field '{name}' cannot be modified after the DBaaS has been created.")
         flavor = (
             _read_product(properties, "flavor", "name", FLAVORS) if "flavor" in properties else stored["flavor"]["name"]
@@ -193,20 +196,17 @@ def _read_addresses(world: World, project: Resource, reader: BodyReader, attache
         elif last_segment(uri) in by_id:
             addresses.append(by_id[last_segment(uri)])
         else:
-            address = require_resource(world, project, ELASTIC_IP, uri, "elasticIp")
-            check_unused(address, "elasticIp")
-            addresses.append(address)
+            addresses.append(require_unused(world, project, ELASTIC_IP, uri, "elasticIp"))
     return addresses
 
 
 def _set_addresses(world: World, service: Resource, addresses: list[Resource]) -> None:
     for old in service.linked(ELASTIC_IP.name):
         if old not in addresses:
-            unlink(service, old)
-            lifecycle.refresh_state(old, world.now())
+            lifecycle.unbind_resource(service, old, world.now())
     for address in addresses:
         if address.id not in service.links:
-            bind_resource(service, address, world.now())
+            lifecycle.bind_resource(service, address, world.now())
 
 
 def _read_product(reader: BodyReader, name: str, member: str, catalog: tuple[str, ...]) -> str:

@@ -3,14 +3,13 @@
 from datetime import datetime
 
 from hooks.fakes.aruba_cloud import bodies
-from hooks.fakes.aruba_cloud.compute.references import require_ready
 from hooks.fakes.aruba_cloud.errors import dependency
 from hooks.fakes.aruba_cloud.network import defaults
 from hooks.fakes.aruba_cloud.network.addresses import find_subnet
 from hooks.fakes.aruba_cloud.network.vpc import VPC
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource, link
 from hooks.fakes.aruba_cloud.rules import CreateRequest
-from hooks.fakes.aruba_cloud.validation import last_segment, read_billing_plan
+from hooks.fakes.aruba_cloud.validation import last_segment, read_billing_plan, require_ready
 from hooks.fakes.aruba_cloud.world import World
 
 PEERING = Kind("VPCPeering", "vpcPeerings", "vpcPeering", VPC, "Aruba.Network")
@@ -29,7 +28,7 @@ class PeeringRules(_MirroredRules):
 
     def validate_create(self, world: World, request: CreateRequest) -> Json:
         request.properties.uri("remoteVpc", required=True)
-        request.check()
+        request.properties.check()
         remote = _require_remote_vpc(world, request)
         if remote is request.parent:
             request.properties.add_error("remoteVpc", "a vpc cannot be peered with itself")
@@ -53,7 +52,7 @@ class PeeringRouteRules(_MirroredRules):
     def validate_create(self, world: World, request: CreateRequest) -> Json:
         ranges = {name: request.properties.text(name, required=True) for name in (LOCAL, REMOTE)}
         plan = read_billing_plan(request.properties)
-        request.check()
+        request.properties.check()
         _require_subnets(world, request)
         return {"linkedResources": [], **ranges, "billingPlan": plan}
 

@@ -29,7 +29,7 @@ class SubnetRules(defaults.RulesWithDefault):
         dhcp = addresses.read_dhcp(properties, network or addresses.free_network(in_use))
         if kind == "Advanced" and world.quirks.advanced_needs_dhcp and not (dhcp and dhcp["enabled"]):
             properties.add_error("Dhcp.Enabled", "is required for an Advanced subnet")
-        request.check()
+        request.properties.check()
         network = network or addresses.free_network(in_use)
         address = {"address": str(network), "gateway": str(network[1])}
         return {"type": kind, "default": default, "network": address, "dhcp": _with_dhcp_defaults(dhcp, network, kind)}

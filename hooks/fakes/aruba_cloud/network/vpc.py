@@ -10,7 +10,8 @@ from hooks.fakes.aruba_cloud.validation import BodyReader
 from hooks.fakes.aruba_cloud.world import World
 
 VPC = Kind("VPC", "vpcs", "vpc", PROJECT, "Aruba.Network")
-_PRESET: Json = {"metadata": {"name": "default"}}
+_PRESET_SUBNET: Json = {"metadata": {"name": "default"}, "properties": {"type": "Basic", "default": True}}
+_PRESET_GROUP: Json = {"metadata": {"name": "default"}, "properties": {"default": True, "preset": True}}
 
 
 class VpcRules(defaults.RulesWithDefault):
@@ -34,12 +35,8 @@ class VpcRules(defaults.RulesWithDefault):
     def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         super().on_stored(world, resource, request)
         if request.properties.flag("preset"):
-            self.create_preset(resource)
-
-    def create_preset(self, vpc: Resource) -> None:
-        """Creates a subnet and a security group with default settings."""
-        self._subnets.create_resource(vpc, _PRESET | {"properties": {"type": "Basic", "default": True}}, {}, vpc.owner)
-        self._groups.create_resource(vpc, _PRESET | {"properties": {"default": True, "preset": True}}, {}, vpc.owner)
+            self._subnets.create_resource(resource, _PRESET_SUBNET, {}, resource.owner)
+            self._groups.create_resource(resource, _PRESET_GROUP, {}, resource.owner)
 
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         default = properties.flag("default")

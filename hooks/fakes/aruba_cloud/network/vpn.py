@@ -4,13 +4,10 @@ import re
 from collections.abc import Mapping
 
 from starlette.responses import JSONResponse, Response
-from starlette.routing import Route
 
-from hooks.fakes.aruba_cloud import bodies
-from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint
-from hooks.fakes.aruba_cloud.collection import Collection
-from hooks.fakes.aruba_cloud.compute.references import check_unused, require_ready, require_resource
-from hooks.fakes.aruba_cloud.compute.server import bind_resource
+from hooks.fakes.aruba_cloud import bodies, lifecycle
+from hooks.fakes.aruba_cloud.api import ApiRequest
+from hooks.fakes.aruba_cloud.collection import Collection, Subroutes
 from hooks.fakes.aruba_cloud.errors import in_use
 from hooks.fakes.aruba_cloud.network import addresses, defaults
 from hooks.fakes.aruba_cloud.network.elasticip import ELASTIC_IP
@@ -18,7 +15,13 @@ from hooks.fakes.aruba_cloud.network.vpc import VPC
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource, link
 from hooks.fakes.aruba_cloud.rules import CreateRequest
-from hooks.fakes.aruba_cloud.validation import BodyReader, read_billing_plan
+from hooks.fakes.aruba_cloud.validation import (
+    BodyReader,
+    read_billing_plan,
+    require_ready,
+    require_resource,
+    require_unused,
+)
 from hooks.fakes.aruba_cloud.world import World
 
 TUNNEL = Kind("VPNTunnel", "vpnTunnels", "vpnTunnel", PROJECT, "Aruba.Network", binds=True)
@@ -34,10 +37,8 @@ _NUMBER_FIELDS = {"ike": ("lifetime", "dpdInterval", "dpdTimeout"), "esp": ("lif
 
 
 class TunnelCollection(Collection):
-    def routes(self) -> list[Route]:
-        path = f"{self.kind.pattern}/{{vpntunnel}}/connectionstate"
-        state = endpoint(self.world, path, {"GET": self.handle_connection_state})
-        return [*super().routes(), state]
+    def subroutes(self) -> Subroutes:
+        return {"connectionstate": {"GET": self.handle_connection_state}}
 
     def handle_connection_state(self, request: ApiRequest) -> Response:
         """Reports the tunnel as up, unless the admin API has set a state. The real states are not published."""
@@ -61,7 +62,7 @@ class TunnelRules(defaults.NetworkRules):
         _read_key(world, reader, required=True)
         ip_config.nested("subnet").text("name", required=True)
         own_subnet = BodyReader({"network": {"address": ip_config.nested("subnet").text("cidr", required=True)}})
-        request.check()
+        reader.check()
         vpc, _ = _require_network(world, request)
         addresses.read_network(own_subnet, addresses.used_networks(world.store.children(vpc, "Subnet")), required=True)
         for _, problem in own_subnet.findings:
@@ -81,7 +82,7 @@ class TunnelRules(defaults.NetworkRules):
         key = _read_key(world, request.properties, required=True)
         resource.hidden |= {"vpc": vpc, "address": address, "own": (own_subnet,), "key": key}
         for other in (vpc, address, own_subnet):
-            bind_resource(resource, other, world.now())
+            lifecycle.bind_resource(resource, other, world.now())
 
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         """Updates settings and key, both optional: Aruba's Terraform provider changes tags without sending the key."""
@@ -116,7 +117,7 @@ class VpnRouteRules(defaults.NetworkRules):
         remote_cidr = reader.text("onPremSubnet", required=True)
         if remote_cidr and addresses.parse_network(remote_cidr) is None:
             reader.add_error("onPremSubnet", f"'{remote_cidr}' is not a CIDR")
-        request.check()
+        reader.check()
         _find_cloud_subnet(world, request)
         return {"onPremSubnet": remote_cidr}
 
@@ -153,8 +154,7 @@ def _is_peer_reserved(world: World, settings: Json) -> bool:
 def _require_network(world: World, request: CreateRequest) -> tuple[Resource, Resource]:
     ip_config = request.properties.nested("ipConfigurations")
     vpc = require_resource(world, request.project, VPC, ip_config.uri("vpc"), "vpc")
-    address = require_resource(world, request.project, ELASTIC_IP, ip_config.uri("publicIp"), "publicIp")
-    check_unused(address, "publicIp")
+    address = require_unused(world, request.project, ELASTIC_IP, ip_config.uri("publicIp"), "publicIp")
     return vpc, address
 
 

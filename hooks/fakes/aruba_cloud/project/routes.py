@@ -62,9 +62,7 @@ class ProjectCollection(Collection):
         world = self.world
         items = [item for project in projects for item in world.store.in_project(project) if world.is_listed(item)]
         to_json = partial(_resource_entry, world)
-        if text := request.query.get("filter"):
-            matches = listing.parse_filter(text)
-            items = [item for item in items if matches(to_json(item))]
+        items = listing.apply_filter(items, to_json, request.query)
         return JSONResponse(listing.build_page(items, to_json, request.path, request.query, world.quirks))
 
 

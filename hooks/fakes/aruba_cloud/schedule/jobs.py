@@ -105,13 +105,13 @@ def _read_step(world: World, request: CreateRequest) -> Json:
     steps = request.properties.items("steps")
     if len(steps) != 1:
         request.properties.add_error("steps", "exactly one step is expected")
-    request.check()
+    request.properties.check()
     step = BodyReader(steps[0], request.properties.findings)
     action, uri = (step.text("actionUri") or "").removeprefix("/"), step.text("resourceUri", required=True)
     if action not in _POWER_STATES:
         step.add_error("actionUri", "only poweron and poweroff are supported")
     fields = {"name": step.text("name"), "httpVerb": step.choice("httpVerb", ("POST",)), "body": None}
-    request.check()
+    request.properties.check()
     resolve_uri(world, request.project, CLOUD_SERVER, uri, "resourceUri")
     return fields | {"resourceUri": uri, "actionUri": f"/{action}"}
 

@@ -3,21 +3,17 @@
 from datetime import datetime
 
 from starlette.responses import JSONResponse, Response
-from starlette.routing import Route
 
 from hooks.fakes.aruba_cloud import listing
-from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint
-from hooks.fakes.aruba_cloud.collection import Collection
+from hooks.fakes.aruba_cloud.api import ApiRequest
+from hooks.fakes.aruba_cloud.collection import Collection, Subroutes
 from hooks.fakes.aruba_cloud.errors import not_found
 from hooks.fakes.aruba_cloud.resource import Json, Resource
 
 
 class JobCollection(Collection):
-    def routes(self) -> list[Route]:
-        path = f"{self.kind.pattern}/{{scheduledjob}}/executions"
-        runs = endpoint(self.world, path, {"GET": self.handle_list_runs})
-        run = endpoint(self.world, f"{path}/{{run}}", {"GET": self.handle_get_run})
-        return [*super().routes(), runs, run]
+    def subroutes(self) -> Subroutes:
+        return {"executions": {"GET": self.handle_list_runs}, "executions/{run}": {"GET": self.handle_get_run}}
 
     def handle_list_runs(self, request: ApiRequest) -> Response:
         runs = self.find(request).hidden.get("runs", [])

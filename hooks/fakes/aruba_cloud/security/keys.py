@@ -3,11 +3,10 @@
 from base64 import b64encode
 
 from starlette.responses import JSONResponse, Response
-from starlette.routing import Route
 
-from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint
+from hooks.fakes.aruba_cloud.api import ApiRequest, created_response
 from hooks.fakes.aruba_cloud.calls import format_time
-from hooks.fakes.aruba_cloud.collection import Collection
+from hooks.fakes.aruba_cloud.collection import Collection, Subroutes
 from hooks.fakes.aruba_cloud.errors import ApiError, not_found, not_settled, wrong_state
 from hooks.fakes.aruba_cloud.ignored_members import with_own_values
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
@@ -55,10 +54,7 @@ class FlatBodyCollection(Collection):
             raise not_settled(KMS.typology)
         body = {"metadata": {"name": BodyReader(request.body).text("name")}, "properties": request.body}
         resource = self.create_resource(service, body, request.query, request.account)
-        thin = self.world.quirks.thin_create
-        if thin in ("noBody", "204"):
-            return Response(status_code=204 if thin == "204" else 201)
-        return JSONResponse(self.body(resource), 201)
+        return created_response(self.world, self.body(resource))
 
     def handle_update(self, request: ApiRequest) -> Response:
         resource, reader = self.find(request), BodyReader(request.body)
@@ -78,9 +74,8 @@ class FlatBodyCollection(Collection):
 
 
 class KmipCollection(FlatBodyCollection):
-    def routes(self) -> list[Route]:
-        download = endpoint(self.world, f"{self.kind.pattern}/{{kmip}}/download", {"GET": self.handle_download})
-        return [*super().routes(), download]
+    def subroutes(self) -> Subroutes:
+        return {"download": {"GET": self.handle_download}}
 
     def handle_download(self, request: ApiRequest) -> Response:
         """Returns a certificate and a key that look like PEM, but that no program can use."""

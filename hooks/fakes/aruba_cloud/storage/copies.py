@@ -2,21 +2,16 @@
 
 from typing import ClassVar
 
-from hooks.fakes.aruba_cloud.compute.references import require_resource
 from hooks.fakes.aruba_cloud.resource import Resource
-from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
-from hooks.fakes.aruba_cloud.storage.volume import VOLUME
-from hooks.fakes.aruba_cloud.validation import PERIODS, BodyReader
+from hooks.fakes.aruba_cloud.rules import CreateRequest
+from hooks.fakes.aruba_cloud.storage.volume import VOLUME, StorageRules
+from hooks.fakes.aruba_cloud.validation import PERIODS, BodyReader, require_resource
 from hooks.fakes.aruba_cloud.world import World
 
 
-class CopyRules(KindRules):
+class CopyRules(StorageRules):
     source: ClassVar[str]  # the property that names the volume
     periods: ClassVar[frozenset[str]] = PERIODS
-    regional = True
-    deleted_flag = "includeDeleted"
-    put_status = 202
-    delete_has_body = True
 
     def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         resource.hidden["volume"] = require_volume(world, request, self.source)
@@ -33,5 +28,5 @@ class CopyRules(KindRules):
 def require_volume(world: World, request: CreateRequest, member: str) -> Resource:
     """Returns the volume that a create names. Raises an error if the request is invalid or the volume is not ready."""
     uri = request.properties.uri(member, required=True)
-    request.check()
+    request.properties.check()
     return require_resource(world, request.project, VOLUME, uri, member)

@@ -3,21 +3,17 @@
 from hooks.fakes.aruba_cloud import bodies
 from hooks.fakes.aruba_cloud.errors import in_use, invalid
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
-from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.rules import CreateRequest
 from hooks.fakes.aruba_cloud.storage.copies import require_volume
-from hooks.fakes.aruba_cloud.storage.volume import BACKUP
+from hooks.fakes.aruba_cloud.storage.volume import BACKUP, StorageRules
 from hooks.fakes.aruba_cloud.world import World
 
 RESTORE = Kind("VolumeRestore", "restores", "restore", BACKUP, "Aruba.Storage")
 TARGET = "destinationVolume"
 
 
-class RestoreRules(KindRules):
+class RestoreRules(StorageRules):
     kind = RESTORE
-    regional = True
-    deleted_flag = "includeDeleted"
-    put_status = 202
-    delete_has_body = True
 
     def validate_create(self, world: World, request: CreateRequest) -> Json:
         if require_volume(world, request, TARGET).used:

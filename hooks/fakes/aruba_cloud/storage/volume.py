@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from datetime import datetime
 
 from hooks.fakes.aruba_cloud import bodies, lifecycle
-from hooks.fakes.aruba_cloud.errors import dependency, not_settled
+from hooks.fakes.aruba_cloud.errors import dependency
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
 from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
-from hooks.fakes.aruba_cloud.validation import PERIODS, ZONES, BodyReader, resolve_uri
+from hooks.fakes.aruba_cloud.validation import PERIODS, ZONES, BodyReader, require_resource
 from hooks.fakes.aruba_cloud.world import World
 
 VOLUME = Kind("BlockStorage", "blockStorages", "blockStorage", PROJECT, "Aruba.Storage", settled_state="NotUsed")
@@ -35,19 +35,21 @@ TYPES = ("Standard", "Performance")
 MAX_SIZE_GB = 16384
 
 
-class VolumeRules(KindRules):
-    kind = VOLUME
+class StorageRules(KindRules):
     regional = True
     deleted_flag = "includeDeleted"
     put_status = 202
     delete_has_body = True
 
+
+class VolumeRules(StorageRules):
+    kind = VOLUME
+
     def validate_create(self, world: World, request: CreateRequest) -> Json:
         properties = request.properties
         for name, kind in (("snapshot", SNAPSHOT), ("backup", BACKUP)):
-            source = resolve_uri(world, request.project, kind, properties.uri(name), name)
-            if source is not None and not source.settled:
-                raise not_settled(name)
+            if uri := properties.uri(name):
+                require_resource(world, request.project, kind, uri, name)
         zone = properties.choice("dataCenter", ZONES, "")
         return {
             "sizeGb": _read_size(properties),
