@@ -1,6 +1,5 @@
 """Helpers for Kubernetes objects as JSON data. Stored objects are never modified, only replaced."""
 
-from datetime import UTC, datetime
 from typing import Any
 
 Object = dict[str, Any]
@@ -31,8 +30,3 @@ def is_terminating(obj: Object) -> bool:
 
 def finalizers(obj: Object) -> list[str]:
     return metadata(obj).get("finalizers") or []
-
-
-def format_time(moment: datetime) -> str:
-    """Formats a time like `metav1.Time`: RFC 3339 in UTC, whole seconds."""
-    return moment.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")

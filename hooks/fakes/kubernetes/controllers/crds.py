@@ -63,13 +63,8 @@ class CrdController:
         if crd is None or next(self._lifecycle.store.objects(name), None) is not None:
             return
         remaining = [finalizer for finalizer in finalizers(crd) if finalizer != CLEANUP_FINALIZER]
-        if remaining == finalizers(crd):
-            return
-        changed = with_metadata(crd, finalizers=remaining or None)
-        if remaining:
-            self._lifecycle.store.put(TABLE, changed)
-        else:
-            self._lifecycle.store.remove(TABLE, changed)
+        if remaining != finalizers(crd):
+            self._lifecycle.store.put_or_remove(TABLE, with_metadata(crd, finalizers=remaining or None))
 
 
 def _with_accepted_status(crd: Object, now: str) -> Object:

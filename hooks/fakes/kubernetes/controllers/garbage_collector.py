@@ -92,7 +92,4 @@ class GarbageCollector:
         removed: set[FieldPath] = {("f:metadata", "f:finalizers", f"v:{json.dumps(finalizer)}")}
         managers = [manager.without(removed) for manager in managers_of(current)]
         changed = with_managers(with_metadata(current, finalizers=remaining or None), managers)
-        if remaining:
-            self._lifecycle.store.put(table, changed)
-        else:
-            self._lifecycle.store.remove(table, changed)
+        self._lifecycle.store.put_or_remove(table, changed)

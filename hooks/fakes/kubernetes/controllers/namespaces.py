@@ -4,7 +4,7 @@ The store calls `observe` after each write.
 """
 
 from hooks.fakes.kubernetes.kinds.resources import ResourceCatalog
-from hooks.fakes.kubernetes.objects import finalizers, is_terminating, key_of
+from hooks.fakes.kubernetes.objects import is_terminating, key_of
 from hooks.fakes.kubernetes.registry.lifecycle import Lifecycle, WriteOptions
 from hooks.fakes.kubernetes.registry.store import StoreEvent
 
@@ -51,7 +51,4 @@ class NamespaceController:
         if found is None or not found["spec"].get("finalizers") or self._has_contents(name):
             return
         emptied = {**found, "spec": {**found["spec"], "finalizers": []}}
-        if finalizers(emptied):
-            self._lifecycle.store.put(TABLE, emptied)
-        else:
-            self._lifecycle.store.remove(TABLE, emptied)
+        self._lifecycle.store.put_or_remove(TABLE, emptied)

@@ -36,7 +36,7 @@ class ApiApp:
         try:
             response = await self._handle(request)
         except ApiError as error:
-            response = responses.error_response(error)
+            response = responses.build_response(error.status(), ResponseFormat(), error.code)
         except ClientDisconnect:
             return
         response.raw_headers.append((b"date", _date_header(int(self._context.clock.now().timestamp()))))
@@ -77,7 +77,7 @@ class ApiApp:
             case ["version"]:
                 return discovery.VERSION
             case ["api"]:
-                return discovery.core_versions()
+                return discovery.CORE_VERSIONS
             case ["apis"]:
                 return discovery.group_list(self._catalog)
             case ["apis", group]:

@@ -15,6 +15,7 @@ VERSION: Object = {
     "compiler": "gc",
     "platform": "linux/amd64",
 }
+CORE_VERSIONS: Object = {"kind": "APIVersions", "versions": ["v1"], "serverAddressByClientCIDRs": []}
 _STATUS_VERBS = ["get", "patch", "update"]
 _SAME_IN_BOTH_FORMATS = ("verbs", "shortNames", "categories")
 _REVIEWS = {
@@ -43,10 +44,6 @@ def api_group(catalog: ResourceCatalog, name: str) -> Object | None:
 def _group_entry(name: str, versions: list[str]) -> Object:
     entries = [{"groupVersion": f"{name}/{version}", "version": version} for version in versions]
     return {"name": name, "versions": entries, "preferredVersion": entries[0]}
-
-
-def core_versions() -> Object:
-    return {"kind": "APIVersions", "versions": ["v1"], "serverAddressByClientCIDRs": []}
 
 
 def resource_list(catalog: ResourceCatalog, group_name: str, version: str) -> Object | None:

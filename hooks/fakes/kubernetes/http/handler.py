@@ -24,7 +24,7 @@ from hooks.fakes.kubernetes.registry.errors import (
     not_supported,
 )
 from hooks.fakes.kubernetes.registry.lifecycle import FOREGROUND, ORPHAN, Lifecycle, Subresource, WriteOptions
-from hooks.fakes.kubernetes.registry.listing import list_page, selector_of
+from hooks.fakes.kubernetes.registry.listing import list_page, select, selector_of
 from hooks.fakes.kubernetes.registry.rbac import Authorizer
 
 
@@ -217,9 +217,7 @@ class RequestHandler:
     def _delete_collection(self, resource: Resource) -> Response:
         body = self._read_object()
         matches = selector_of(resource, self._query)
-        stored = self._lifecycle.store.objects(resource.table, self._address.namespace)
-        found = [resource.from_storage(obj) for obj in stored]
-        matching = [obj for obj in found if matches(obj)]
+        matching = select(self._lifecycle.store, resource, self._address.namespace, matches)
         for obj in matching:
             if self._lifecycle.store.get(resource.table, key_of(obj)) is None:
                 continue  # already removed together with its owner

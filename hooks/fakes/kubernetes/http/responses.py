@@ -15,7 +15,6 @@ from hooks.fakes.kubernetes.http.negotiate import YAML, ResponseFormat
 from hooks.fakes.kubernetes.kinds.resources import Resource
 from hooks.fakes.kubernetes.kinds.table import META, build_table, partial_metadata
 from hooks.fakes.kubernetes.objects import Object, metadata
-from hooks.fakes.kubernetes.registry.errors import ApiError
 from hooks.fakes.kubernetes.registry.listing import ListPage
 from hooks.fakes.kubernetes.registry.watch import Watch
 
@@ -42,10 +41,6 @@ def etag_response(data: Any, accepted: ResponseFormat, client_etag: str) -> Resp
     if client_etag == etag:
         return Response(status_code=304, headers=headers)
     return Response(body, headers=headers, media_type=accepted.content_type)
-
-
-def error_response(error: ApiError) -> Response:
-    return Response(to_json(error.status()), error.code, media_type="application/json")
 
 
 def format_object(resource: Resource, obj: Object, accepted: ResponseFormat, now: datetime, include: str) -> Object:

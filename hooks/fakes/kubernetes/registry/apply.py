@@ -45,32 +45,27 @@ class ApplyOperation:
         return schema_of(self.resource)
 
     @cached_property
-    def _applied_fields(self) -> set[FieldPath]:
-        return set(leaf_values(ownable_fields(self.resource, self.config, self.subresource), self._schema))
-
-    def _own_entry(self, applied: set[FieldPath]) -> FieldManager:
-        version = self.resource.api_version
-        return FieldManager(self.manager, "Apply", version, self.subresource, self.now, frozenset(applied))
+    def _applied_fields(self) -> frozenset[FieldPath]:
+        return frozenset(leaf_values(ownable_fields(self.resource, self.config, self.subresource), self._schema))
 
     def merge_into(self, live: Object) -> Object:
         """Returns the new object. Raises ApiError 409 if a field belongs to another manager and `force` is not set."""
         if version := find_removed_version(self.resource, live):
             raise ApiError(500, "", f"request to convert CR to an invalid group/version: {version}")
-        applied = self._applied_fields
         previous, others = self._split_managers(live)
-        owned = applied.union(*(owner.fields for owner in others))
+        owned = self._applied_fields.union(*(owner.fields for owner in others))
         kept = {path[:end] for path in owned for end in range(1, len(path) + 1)}  # each field with its ancestors
         dropped = _with_declared_parents(previous.fields if previous else frozenset(), self._schema) - kept
         combined = merge_config(live, self.config, self._schema)
         if not self.force:
-            self._raise_on_conflicts(combined, live, applied, others)
+            self._raise_on_conflicts(combined, live, others)
         pruned: Object = remove_paths(combined, self._schema, dropped, kept)
         return with_metadata(pruned, managedFields=metadata(live).get("managedFields"))
 
     def _split_managers(self, live: Object | None) -> tuple[FieldManager | None, list[FieldManager]]:
-        entry = self._own_entry(set())
         owners = managers_of(live)
-        own = [owner for owner in owners if (owner.key[:2], owner.subresource) == (entry.key[:2], entry.subresource)]
+        identity = ("Apply", self.manager, self.subresource)
+        own = [owner for owner in owners if (owner.operation, owner.manager, owner.subresource) == identity]
         return own[0] if own else None, [owner for owner in owners if owner not in own]
 
     def _changed_paths(self, new: Object, live: Object) -> set[FieldPath]:
@@ -78,10 +73,8 @@ class ApplyOperation:
         after = leaf_values(ownable_fields(self.resource, new, self.subresource), self._schema)
         return {path for path, value in after.items() if path not in before or differs(before[path], value)}
 
-    def _raise_on_conflicts(
-        self, new: Object, live: Object, applied: set[FieldPath], others: list[FieldManager]
-    ) -> None:
-        contested = self._changed_paths(new, live) & applied
+    def _raise_on_conflicts(self, new: Object, live: Object, others: list[FieldManager]) -> None:
+        contested = self._changed_paths(new, live) & self._applied_fields
         clashes = [(owner, path) for owner in others for path in sorted(owner.fields & contested)]
         if clashes:
             raise conflict_error(clashes)
@@ -91,7 +84,7 @@ class ApplyOperation:
         applied = self._applied_fields
         previous, others = self._split_managers(old)
         changed = self._changed_paths(new, old) if old else set()
-        own = self._own_entry(applied)
+        own = FieldManager(self.manager, "Apply", self.resource.api_version, self.subresource, self.now, applied)
         if previous and previous.fields == own.fields and previous.api_version == own.api_version and not changed:
             own = replace(own, time=previous.time)
         taken_over = changed & applied

@@ -10,12 +10,17 @@ from typing import Literal
 from uuid import UUID
 
 from hooks.common.clock import Clock, Random
+from hooks.common.times import format_time
 from hooks.fakes.kubernetes.kinds.resources import Resource
-from hooks.fakes.kubernetes.objects import Key, Object, finalizers, format_time, is_terminating, metadata, with_metadata
+from hooks.fakes.kubernetes.objects import Key, Object, finalizers, is_terminating, metadata, with_metadata
 from hooks.fakes.kubernetes.registry import errors
 from hooks.fakes.kubernetes.registry.decode import Strictness, decode
 from hooks.fakes.kubernetes.registry.managed_fields import record_update
-from hooks.fakes.kubernetes.registry.object_meta import validate_metadata, validate_metadata_update, validate_name
+from hooks.fakes.kubernetes.registry.object_meta import (
+    validate_metadata,
+    validate_metadata_update,
+    validate_object_name,
+)
 from hooks.fakes.kubernetes.registry.store import Store
 from hooks.fakes.kubernetes.schema import field_errors
 
@@ -85,7 +90,8 @@ class Lifecycle:
         name = metadata(new).get("name", "")
         if namespace:
             self._check_namespace(resource, namespace, name)
-        if problems := [*validate_name(resource, name), *validate_metadata(new), *self._validate(resource, new)]:
+        name_problems = validate_object_name(resource.group, resource.kind, name)
+        if problems := [*name_problems, *validate_metadata(new), *self._validate(resource, new)]:
             raise errors.invalid(resource, name, problems)
         if self.store.get(resource.table, (namespace, name)) is not None:
             raise errors.already_exists(resource, name)

@@ -25,12 +25,16 @@ def selector_of(resource: Resource, query: Mapping[str, str], name: str = "") ->
     return parse_selectors(resource, query.get("labelSelector", ""), ",".join(filter(None, (fields, by_name))))
 
 
+def select(store: Store, resource: Resource, namespace: str, matches: Selector) -> list[Object]:
+    """Returns the matching objects in the version of the resource."""
+    converted = (resource.from_storage(obj) for obj in store.objects(resource.table, namespace))
+    return [obj for obj in converted if matches(obj)]
+
+
 def list_page(store: Store, resource: Resource, namespace: str, query: Mapping[str, str]) -> ListPage:
     """Returns one page of a list. Later pages show the current objects with the resourceVersion of the first page."""
     _check_version(store, query)
-    matches = selector_of(resource, query)
-    converted = (resource.from_storage(obj) for obj in store.objects(resource.table, namespace))
-    objects = sorted((obj for obj in converted if matches(obj)), key=key_of)
+    objects = sorted(select(store, resource, namespace, selector_of(resource, query)), key=key_of)
     version = str(store.version)
     if query.get("continue"):
         version, after = _decode_token(query["continue"])

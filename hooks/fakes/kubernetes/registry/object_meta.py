@@ -3,7 +3,6 @@
 import re
 
 from hooks.fakes.kubernetes.kinds.builders import ANY, INTEGER, TEXT, TEXT_MAP, TIME, fields, list_of, required
-from hooks.fakes.kubernetes.kinds.resources import Resource
 from hooks.fakes.kubernetes.objects import Object, finalizers, is_terminating, metadata
 from hooks.fakes.kubernetes.schema.field_errors import FieldError, field_error, immutable_error, invalid_value
 
@@ -24,10 +23,6 @@ METADATA: Object = {"description": "Standard object's metadata."} | fields(
     managedFields={**list_of({"type": "object", **ANY}), "nullable": True, "x-kubernetes-list-type": "atomic"},
 )
 """`ObjectMeta` as a structural schema."""
-
-
-def validate_name(resource: Resource, name: str) -> list[FieldError]:
-    return validate_object_name(resource.group, resource.kind, name)
 
 
 def validate_object_name(group: str, kind: str, name: str) -> list[FieldError]:

@@ -39,38 +39,21 @@ def _parse_requirements(text: str) -> list[_Requirement]:
 
 def _parse_requirement(part: str, text: str) -> _Requirement:
     if match := _SETS.fullmatch(part):
-        return _set_requirement(match)
+        values = {value.strip() for value in match["values"].split(",")}
+        return _has_value(match["key"], values, negated=match["word"] == "notin")
     if match := _EQUALS.fullmatch(part):
-        return _equality_requirement(match)
+        return _has_value(match["key"], {match["value"]}, negated=match["sign"] == "!=")
     if match := _BOUND.fullmatch(part):
-        return _bound_requirement(match)
+        key, bound, compare = match["key"], int(match["value"]), gt if match["sign"] == ">" else lt
+        return lambda labels: bool(re.fullmatch(r"-?\d+", labels.get(key, ""))) and compare(int(labels[key]), bound)
     if match := _EXISTS.fullmatch(part):
-        return _exists_requirement(match)
+        key, absent = match["key"], bool(match["not"])
+        return lambda labels: (key in labels) is not absent
     raise bad_request(f'unable to parse requirement: "{text}"')
 
 
-def _set_requirement(match: re.Match[str]) -> _Requirement:
-    key, values = match["key"], {value.strip() for value in match["values"].split(",")}
-    if match["word"] == "in":
-        return lambda labels: labels.get(key) in values
-    return lambda labels: labels.get(key) not in values
-
-
-def _equality_requirement(match: re.Match[str]) -> _Requirement:
-    key, value = match["key"], match["value"]
-    if match["sign"] == "!=":
-        return lambda labels: labels.get(key) != value
-    return lambda labels: labels.get(key) == value
-
-
-def _bound_requirement(match: re.Match[str]) -> _Requirement:
-    key, bound, compare = match["key"], int(match["value"]), gt if match["sign"] == ">" else lt
-    return lambda labels: bool(re.fullmatch(r"-?\d+", labels.get(key, ""))) and compare(int(labels[key]), bound)
-
-
-def _exists_requirement(match: re.Match[str]) -> _Requirement:
-    key, absent = match["key"], bool(match["not"])
-    return lambda labels: (key in labels) is not absent
+def _has_value(key: str, values: set[str], *, negated: bool) -> _Requirement:
+    return lambda labels: (labels.get(key) in values) is not negated
 
 
 def _field_test(resource: Resource, text: str) -> Selector:

@@ -8,7 +8,7 @@ from collections import deque
 from collections.abc import Callable, Iterator
 from typing import Literal, NamedTuple
 
-from hooks.fakes.kubernetes.objects import Key, Object, key_of, with_metadata
+from hooks.fakes.kubernetes.objects import Key, Object, finalizers, key_of, with_metadata
 
 HISTORY_SIZE = 4096
 """Changes kept per table. A watch that starts before the oldest one gets error 410."""
@@ -85,6 +85,13 @@ class Store:
         last = self._with_next_version(obj)
         self._record(table, StoreEvent("DELETED", self.version, last, old))
         return last
+
+    def put_or_remove(self, table: str, obj: Object) -> None:
+        """Stores an object in deletion that has lost a finalizer, or removes it if that was its last one."""
+        if finalizers(obj):
+            self.put(table, obj)
+        else:
+            self.remove(table, obj)
 
     def _with_next_version(self, obj: Object) -> Object:
         self.version += 1

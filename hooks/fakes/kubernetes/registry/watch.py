@@ -4,13 +4,13 @@ Each watch has its own queue, so a slow client does not delay others.
 """
 
 import asyncio
-from collections.abc import AsyncGenerator, Iterator, Mapping
+from collections.abc import AsyncGenerator, Mapping
 
 from hooks.common.clock import Random
 from hooks.fakes.kubernetes.kinds.resources import Resource
 from hooks.fakes.kubernetes.objects import Object, key_of, with_metadata
 from hooks.fakes.kubernetes.registry.errors import expired
-from hooks.fakes.kubernetes.registry.listing import int_parameter, selector_of
+from hooks.fakes.kubernetes.registry.listing import int_parameter, select, selector_of
 from hooks.fakes.kubernetes.registry.store import Store, StoreEvent, WatchQueue
 
 TIME_EPSILON = 1e-6
@@ -41,15 +41,10 @@ class Watch:
         starts_with_objects = self._mark_initial or (
             version == 0 and query.get("sendInitialEvents") not in ("false", "0")
         )
-        self._initial_objects = sorted(self._existing(), key=key_of) if starts_with_objects else []
+        existing = select(store, resource, namespace, self._matches) if starts_with_objects else []
+        self._initial_objects = sorted(existing, key=key_of)
         self._last_version = store.version if starts_with_objects or not version else version
         self._queue = store.subscribe(resource.table, self._last_version)
-
-    def _existing(self) -> Iterator[Object]:
-        for obj in self._store.objects(self._resource.table, self._namespace):
-            converted = self._resource.from_storage(obj)
-            if self._matches(converted):
-                yield converted
 
     async def events(self) -> AsyncGenerator[Event, None]:
         """Yields events until the timeout or the end of the store. Too old a version causes an ERROR event."""
