@@ -28,6 +28,18 @@ def key_of(item: Object) -> str:
     return f"{meta['namespace']}/{meta['name']}" if meta.get("namespace") else str(meta["name"])
 
 
+def finalizers_of(item: Object) -> list[str]:
+    return item["metadata"].get("finalizers") or []
+
+
+def remove_finalizer(finalizer: str, live: Object) -> bool:
+    """Removes the finalizer from the object, and returns whether it had it."""
+    if finalizer not in finalizers_of(live):
+        return False
+    live["metadata"]["finalizers"] = [name for name in finalizers_of(live) if name != finalizer]
+    return True
+
+
 @dataclass(frozen=True)
 class Resource:
     """A resource as the API server describes it."""

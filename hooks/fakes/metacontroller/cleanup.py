@@ -1,6 +1,8 @@
 """Keeps Metacontroller's finalizer on CompositeControllers, and releases the parents of a deleted one (mc §3.7)."""
 
-from hooks.fakes.metacontroller.api import KubeApi, Object, Resource
+from functools import partial
+
+from hooks.fakes.metacontroller.api import KubeApi, Object, Resource, finalizers_of, remove_finalizer
 from hooks.fakes.metacontroller.errors import ApiError
 
 CLEANUP_FINALIZER = "metacontroller.io/parent-finalizer-cleanup"
@@ -10,7 +12,7 @@ _CONTROLLERS = Resource("metacontroller.k8s.io/v1alpha1", "compositecontrollers"
 async def prepare_controller(api: KubeApi, controller: Object) -> bool:
     """Adds the finalizer to a controller that has the hook `finalize`. Returns whether the controller may run."""
     metadata = controller["metadata"]
-    finalizers = metadata.get("finalizers", [])
+    finalizers = finalizers_of(controller)
     if metadata.get("deletionTimestamp"):
         return False
     if "finalize" not in controller["spec"]["hooks"] or CLEANUP_FINALIZER in finalizers:
@@ -25,16 +27,10 @@ async def prepare_controller(api: KubeApi, controller: Object) -> bool:
 async def clean_up(api: KubeApi, controller: Object) -> None:
     """Finishes the deletion of a stopped controller, without a call of its hooks. After `ApiError`, call it again."""
     metadata = controller["metadata"]
-    finalizers = metadata.get("finalizers", [])
+    finalizers = finalizers_of(controller)
     if not metadata.get("deletionTimestamp") or CLEANUP_FINALIZER not in finalizers:
         return
-    parent_finalizer = f"metacontroller.io/compositecontroller-{metadata['name']}"
-
-    def release(live: Object) -> bool:
-        held = live["metadata"].get("finalizers", [])
-        live["metadata"]["finalizers"] = [name for name in held if name != parent_finalizer]
-        return parent_finalizer in held
-
+    release = partial(remove_finalizer, f"metacontroller.io/compositecontroller-{metadata['name']}")
     if resource := await _find_resource(api, controller["spec"]["parentResource"]):
         for item in (await api.list(resource))["items"]:
             await api.update(resource, item, release)

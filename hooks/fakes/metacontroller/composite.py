@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from hooks.common.times import parse_duration
-from hooks.fakes.metacontroller.api import Object
+from hooks.fakes.metacontroller.api import Object, finalizers_of
 from hooks.fakes.metacontroller.errors import UnsupportedError
 from hooks.fakes.metacontroller.selector import Selector
 
@@ -75,7 +75,7 @@ class Composite:
 
     def handles(self, parent: Object) -> bool:
         """Whether this controller handles the parent: its labels match, or it still has the finalizer."""
-        return self.selects(parent) or self.finalizer in (parent["metadata"].get("finalizers") or ())
+        return self.selects(parent) or self.finalizer in finalizers_of(parent)
 
 
 def _reject_unsupported(name: str, spec: Object) -> None:

@@ -13,7 +13,7 @@ import json
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from hooks.fakes.metacontroller.api import KubeApi, Object, key_of
+from hooks.fakes.metacontroller.api import KubeApi, Object, finalizers_of, key_of, remove_finalizer
 from hooks.fakes.metacontroller.composite import Composite
 from hooks.fakes.metacontroller.errors import ApiError, SyncError, WebhookError
 from hooks.fakes.metacontroller.events import EventRecorder
@@ -62,7 +62,7 @@ class ParentSyncer:
     async def _sync_finalizer(self, parent: Object) -> Object:
         """Adds the finalizer before the first webhook call, but never to an object that is being deleted."""
         needs_finalizer = "finalize" in self.hooks
-        if (self.composite.finalizer in _finalizers(parent)) == needs_finalizer:
+        if (self.composite.finalizer in finalizers_of(parent)) == needs_finalizer:
             return parent
         if not needs_finalizer:
             return await self._update("can't sync finalizer for", parent, self._remove_finalizer)
@@ -71,16 +71,13 @@ class ParentSyncer:
         return await self._update("can't sync finalizer for", parent, self._add_finalizer)
 
     def _add_finalizer(self, live: Object) -> bool:
-        if self.composite.finalizer in _finalizers(live):
+        if self.composite.finalizer in finalizers_of(live):
             return False
-        live["metadata"]["finalizers"] = [*_finalizers(live), self.composite.finalizer]
+        live["metadata"]["finalizers"] = [*finalizers_of(live), self.composite.finalizer]
         return True
 
     def _remove_finalizer(self, live: Object) -> bool:
-        if self.composite.finalizer not in _finalizers(live):
-            return False
-        live["metadata"]["finalizers"] = [name for name in _finalizers(live) if name != self.composite.finalizer]
-        return True
+        return remove_finalizer(self.composite.finalizer, live)
 
     async def _call_webhook(self, parent: Object, related: dict[str, dict[str, Object]]) -> Reply:
         finalizing = bool(parent["metadata"].get("deletionTimestamp")) or not self.composite.selects(parent)
@@ -119,10 +116,6 @@ class ParentSyncer:
 
     def _name_of(self, parent: Object) -> str:
         return f"{self.parents.resource.kind} {key_of(parent)}"
-
-
-def _finalizers(item: Object) -> list[str]:
-    return item["metadata"].get("finalizers") or []
 
 
 def _is_json_equal(left: object, right: object) -> bool:
