@@ -4,7 +4,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS, VOLUME_FIELD
 from hooks.aruba.model.kind import Collection, Holder, Kind, Names, Put, Refusal
 from hooks.aruba.model.live import Live, creation_time
 from hooks.aruba.model.marks import At, Column, OfSource, ReadBy, Source, To
@@ -66,12 +66,6 @@ BACKUP = Kind(
     ),
     recreate=False,
     may_be_absent=("retentionDays",),
-    sample={"volumeReference": {"name": "shop-web1-data", "namespace": "default"}, **PROJECT_FIELD},
-    full_sample={
-        **REGIONAL_FIELDS,
-        "volumeReference": {"name": "shop-web1-data", "namespace": "default"},
-        "type": "Full",
-        "retentionDays": 30,
-        **PROJECT_FIELD,
-    },
+    sample={**VOLUME_FIELD, **PROJECT_FIELD},
+    full_sample={**REGIONAL_FIELDS, **VOLUME_FIELD, "type": "Full", "retentionDays": 30, **PROJECT_FIELD},
 )

@@ -38,6 +38,7 @@ from hooks.aruba.model.marks import (
 from hooks.aruba.model.resize import Rebuild, Resize, ResizeRecord
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema, SecretKey
 from hooks.aruba.model.variables import MAX_VARIABLES, Variable, describe_leftovers, describe_unused
+from hooks.common.kube_types.objects import list_at
 from hooks.common.text import one_line
 
 POWER_STATES = {"active": "On", "running": "On", "stopped": "Off", "poweredoff": "Off", "shutdown": "Off"}
@@ -54,8 +55,7 @@ def subnet_ids(live: Live) -> Ids | None:
 
 
 def _interfaces(live: Live) -> list[dict[str, Any]]:
-    nics = live.get("networkInterfaces")
-    return [nic for nic in nics if isinstance(nic, dict)] if isinstance(nics, list) else []
+    return [nic for nic in list_at(live.get("networkInterfaces")) if isinstance(nic, dict)]
 
 
 def security_group_ids(live: Live) -> Ids | None:
@@ -85,7 +85,7 @@ def power_state(live: Live) -> str | None:
 
 def private_addresses(live: Live) -> str | None:
     """Returns `privateIp` and the addresses of all interfaces in one line (api §8.9)."""
-    lists = [[live.get("privateIp")], *(nic["ips"] for nic in _interfaces(live) if isinstance(nic.get("ips"), list))]
+    lists = [[live.get("privateIp")], *(list_at(nic, "ips") for nic in _interfaces(live))]
     return ", ".join(dict.fromkeys(ip for ips in lists for ip in ips if ip and isinstance(ip, str))) or None
 
 
@@ -211,6 +211,14 @@ def flavor_advice(spec: CloudServerSpec) -> str:
     return f"This account may not use spec.flavorName {spec.flavorName}: {advice}"
 
 
+_SAMPLE_REFERENCES = {
+    **VPC_FIELD,
+    "subnetReferences": [{"name": "shop-front", "namespace": "default"}],
+    "securityGroupReferences": [{"name": "shop-web", "namespace": "default"}],
+    "keyPairReference": {"name": "ops-laptop", "namespace": "default"},
+    "bootVolumeReference": {"name": "shop-web1-boot", "namespace": "default"},
+}
+
 CLOUD_SERVER = Kind(
     names=Names("CloudServer", "cloudservers", "cs", "arucs"),
     evidence="OpenAPI, clients, reports",
@@ -272,25 +280,13 @@ CLOUD_SERVER = Kind(
     ),
     cel=(("!has(self.userData) || !has(self.userDataFrom)", "set either userData or userDataFrom", ".userDataFrom"),),
     may_be_absent=("keyPairReference",),
-    sample={
-        "flavorName": "CSO2A4",
-        **VPC_FIELD,
-        "subnetReferences": [{"name": "shop-front", "namespace": "default"}],
-        "securityGroupReferences": [{"name": "shop-web", "namespace": "default"}],
-        "keyPairReference": {"name": "ops-laptop", "namespace": "default"},
-        "bootVolumeReference": {"name": "shop-web1-boot", "namespace": "default"},
-        **PROJECT_FIELD,
-    },
+    sample={"flavorName": "CSO2A4", **_SAMPLE_REFERENCES, **PROJECT_FIELD},
     full_sample={
         **ZONAL_FIELDS,
         "flavorName": "CSO2A4",
         "resizePolicy": "Refuse",
         "rebuildPolicy": "Refuse",
-        **VPC_FIELD,
-        "subnetReferences": [{"name": "shop-front", "namespace": "default"}],
-        "securityGroupReferences": [{"name": "shop-web", "namespace": "default"}],
-        "keyPairReference": {"name": "ops-laptop", "namespace": "default"},
-        "bootVolumeReference": {"name": "shop-web1-boot", "namespace": "default"},
+        **_SAMPLE_REFERENCES,
         "dataVolumeReferences": [{"name": "shop-web1-data", "namespace": "default"}],
         "userData": "#cloud-config\npackages: [nginx]\n",
         "elasticIPReference": {"name": "shop-front-ip", "namespace": "default"},

@@ -36,7 +36,7 @@ from hooks.aruba.model.marks import (
     To,
 )
 from hooks.aruba.model.schema import EditedStatus, InVpcSpec, Ref, Schema
-from hooks.common.kube_types.objects import Raw, raw_at
+from hooks.common.kube_types.objects import Raw, list_at, raw_at
 
 _NETWORK = ("vpc", "subnet", "securityGroup")
 _PRIMARY_KINDS = ("primary", "master")
@@ -92,17 +92,12 @@ class DBaaSSpec(InVpcSpec):
     """
 
 
-def _items(live: Live, path: str) -> list[Any]:
-    items = live.get(path)
-    return items if isinstance(items, list) else []
-
-
 def private_address(live: Live) -> Any:
     """Returns the address of the primary node, or else of the first one: the kinds of nodes are not published.
 
     Aruba's SDK expects the address inside `engine`, unlike the OpenAPI file.
     """
-    nodes = [node for node in _items(live, "nodes") if raw_at(node, "privateIp")]
+    nodes = [node for node in list_at(live.get("nodes")) if raw_at(node, "privateIp")]
     primaries = [node for node in nodes if str(node.get("kind")).lower() in _PRIMARY_KINDS]
     return (primaries or nodes)[0]["privateIp"] if nodes else live.get("engine.privateIpAddress")
 
@@ -163,8 +158,8 @@ def _shown_availability(live: Live) -> Raw:
 
 def _shown_network(live: Live) -> Raw:
     uris = {f"{to}Uri": live.get(f"networking.{to}.uri") or live.get(f"networking.{to}Uri") for to in _NETWORK}
-    shown = [raw_at(item, "uri") for item in _items(live, "networking.elasticIps")]
-    addresses = [uri for uri in shown or _items(live, "networking.elasticIpUris") if last_segment(uri)]
+    shown = [raw_at(item, "uri") for item in list_at(live.get("networking.elasticIps"))]
+    addresses = [uri for uri in shown or list_at(live.get("networking.elasticIpUris")) if last_segment(uri)]
     return {**uris, "elasticIpUris": addresses or None}
 
 

@@ -44,6 +44,11 @@ def port(engine: str) -> str:
     return PORTS.get(engine.lower().partition("-")[0], "")
 
 
+_SAMPLE = {
+    "databaseReference": {"name": "shop", "namespace": "default"},
+    "userReference": {"name": "shop", "namespace": "default"},
+}
+
 DBAAS_GRANT = Kind(
     names=Names("DBaaSGrant", "dbaasgrants", "dbaasgr", "arudbgrant"),
     evidence="OpenAPI, clients, reports",
@@ -67,15 +72,6 @@ DBAAS_GRANT = Kind(
             From("username", "userReference", "status.resourceID", strip_id_suffix),
         ),
     ),
-    sample={
-        "databaseReference": {"name": "shop", "namespace": "default"},
-        "userReference": {"name": "shop", "namespace": "default"},
-    },
-    full_sample={
-        **DBAAS_CHILD_FIELDS,
-        "databaseReference": {"name": "shop", "namespace": "default"},
-        "userReference": {"name": "shop", "namespace": "default"},
-        "role": "liteadmin",
-        "connectionSecret": {"name": "shop-database"},
-    },
+    sample=_SAMPLE,
+    full_sample={**DBAAS_CHILD_FIELDS, **_SAMPLE, "role": "liteadmin", "connectionSecret": {"name": "shop-database"}},
 )

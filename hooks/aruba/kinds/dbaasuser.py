@@ -68,6 +68,12 @@ def password_advice(spec: DBaaSUserSpec) -> str | None:
     )
 
 
+_SAMPLE = {
+    "dbaasReference": {"name": "shop-dbaas", "namespace": "default"},
+    "username": "shop",
+    "passwordFrom": {"secretKeyRef": {"name": "shop-password", "key": "password"}},
+}
+
 DBAAS_USER = Kind(
     names=Names("DBaaSUser", "dbaasusers", "dbaasusr", "arudbuser"),
     evidence="OpenAPI, clients, reports; changing a password is known only from OpenAPI",
@@ -85,14 +91,6 @@ DBAAS_USER = Kind(
     # One unconfirmed report says that a DBaaS that has just become Active refuses good passwords too (api §14).
     refusals=(Refusal("password|confidential", password_advice, retry_for=timedelta(minutes=10)),),
     impossible=(Impossible(f"!self.username.matches('^{SQL_NAME}$')", f"spec.username {SQL_NAME_RULE}"),),
-    sample={
-        "dbaasReference": {"name": "shop-dbaas", "namespace": "default"},
-        "username": "shop",
-        "passwordFrom": {"secretKeyRef": {"name": "shop-password", "key": "password"}},
-    },
-    full_sample={
-        **DBAAS_CHILD_FIELDS,
-        "username": "shop",
-        "passwordFrom": {"secretKeyRef": {"name": "shop-password", "key": "password"}},
-    },
+    sample=_SAMPLE,
+    full_sample={**DBAAS_CHILD_FIELDS, **_SAMPLE},
 )

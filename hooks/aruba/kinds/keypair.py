@@ -29,6 +29,11 @@ class KeyPairStatus(CommonStatus):
     """Observed state of a KeyPair."""
 
 
+_SAMPLE = {
+    "value": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLE ops",
+    **PROJECT_FIELD,
+}
+
 KEY_PAIR = Kind(
     names=Names("KeyPair", "keypairs", "kp", "arukp"),
     evidence="OpenAPI, clients",
@@ -49,13 +54,6 @@ KEY_PAIR = Kind(
             "spec.value is not an OpenSSH public key: use the line in the .pub file, never the private key",
         ),
     ),
-    sample={
-        "value": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLE ops",
-        **PROJECT_FIELD,
-    },
-    full_sample={
-        **REGIONAL_FIELDS,
-        "value": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLE ops",
-        **PROJECT_FIELD,
-    },
+    sample=_SAMPLE,
+    full_sample={**REGIONAL_FIELDS, **_SAMPLE},
 )

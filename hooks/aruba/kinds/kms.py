@@ -22,8 +22,6 @@ class KMSStatus(CommonStatus):
     """Observed state of a KMS."""
 
 
-_SAMPLE = {**PROJECT_FIELD}
-
 KMS = Kind(
     names=Names("KMS", "kmses", "akms", "arukms"),
     evidence="OpenAPI, clients, reports",
@@ -36,6 +34,6 @@ KMS = Kind(
     irreplaceable=True,
     deleted_last=True,
     max_job_duration=timedelta(minutes=20),
-    sample=_SAMPLE,
-    full_sample={**REGIONAL_FIELDS, "billingPeriod": "Hour", **_SAMPLE},
+    sample={**PROJECT_FIELD},
+    full_sample={**REGIONAL_FIELDS, "billingPeriod": "Hour", **PROJECT_FIELD},
 )

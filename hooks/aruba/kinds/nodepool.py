@@ -11,7 +11,7 @@ from hooks.aruba.model.kind import Check, Impossible, Refusal
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, CaseInsensitive, Unless
 from hooks.aruba.model.schema import Schema
-from hooks.common.kube_types.objects import Raw, raw_at
+from hooks.common.kube_types.objects import Raw, list_at, raw_at
 
 
 class NodeCountRange(Schema):
@@ -46,8 +46,7 @@ class NodePool(Schema):
 
 def _raw_pools(live: Live) -> list[Any]:
     """Returns the pools of a response. Aruba's SDK expects the spelling `nodesPool`."""
-    pools = live.get("nodePools") or live.get("nodesPool")
-    return pools if isinstance(pools, list) else []
+    return list_at(live.get("nodePools") or live.get("nodesPool"))
 
 
 def creation_dates(live: Live) -> list[Any]:

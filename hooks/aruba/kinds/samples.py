@@ -4,6 +4,7 @@ from types import MappingProxyType
 
 PROJECT_FIELD = MappingProxyType({"projectReference": {"name": "shop-prod", "namespace": "default"}})
 VPC_FIELD = MappingProxyType({"vpcReference": {"name": "shop-net", "namespace": "default"}})
+VOLUME_FIELD = MappingProxyType({"volumeReference": {"name": "shop-web1-data", "namespace": "default"}})
 REGIONAL_FIELDS = MappingProxyType({"tenant": "ARU-000001", "region": "ITBG-Bergamo", "tags": ["shop"]})
 ZONAL_FIELDS = MappingProxyType({"tenant": "ARU-000001", "region": "ITBG-Bergamo", "zone": "ITBG-1", "tags": ["shop"]})
 CHILD_FIELDS = MappingProxyType({"tenant": "ARU-000001", **PROJECT_FIELD})

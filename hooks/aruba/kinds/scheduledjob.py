@@ -14,7 +14,7 @@ from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.marks import At, Column, Inherited, ReadBy, To
 from hooks.aruba.model.schema import CommonStatus, LocatedSpec, Ref
 from hooks.aruba.model.states import States
-from hooks.common.kube_types.objects import Raw, raw_at
+from hooks.common.kube_types.objects import Raw, dict_at, raw_at
 from hooks.common.times import format_time, parse_time
 
 ACTIONS = {"poweron": "PowerOn", "poweroff": "PowerOff"}
@@ -27,8 +27,7 @@ def in_utc(time: object) -> str | None:
 
 
 def _first_step(live: Live) -> Raw:
-    steps = live.get("steps")
-    return steps[0] if isinstance(steps, list) and steps and isinstance(steps[0], dict) else {}
+    return dict_at(live.get("steps"), 0)
 
 
 def server_id(live: Live) -> str | None:

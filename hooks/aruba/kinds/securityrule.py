@@ -224,6 +224,15 @@ IMPOSSIBLE = (
         "spec.target.value is not an address range such as 0.0.0.0/0",
     ),
 )
+_SAMPLE = {
+    "protocol": "TCP",
+    "port": "443",
+    "direction": "Ingress",
+    "target": {"type": "Ip", "value": "0.0.0.0/0"},
+    "securityGroupReference": {"name": "shop-web", "namespace": "default"},
+    **VPC_FIELD,
+    **PROJECT_FIELD,
+}
 
 SECURITY_RULE = Kind(
     names=Names("SecurityRule", "securityrules", "sr", "arusr"),
@@ -269,23 +278,6 @@ SECURITY_RULE = Kind(
         ),
     ),
     translation=Translation(to_request, from_response, normalize),
-    sample={
-        "protocol": "TCP",
-        "port": "443",
-        "direction": "Ingress",
-        "target": {"type": "Ip", "value": "0.0.0.0/0"},
-        "securityGroupReference": {"name": "shop-web", "namespace": "default"},
-        **VPC_FIELD,
-        **PROJECT_FIELD,
-    },
-    full_sample={
-        **REGIONAL_FIELDS,
-        "protocol": "TCP",
-        "port": "8000-8100",
-        "direction": "Ingress",
-        "target": {"type": "Ip", "value": "10.20.0.0/16"},
-        "securityGroupReference": {"name": "shop-web", "namespace": "default"},
-        **VPC_FIELD,
-        **PROJECT_FIELD,
-    },
+    sample=_SAMPLE,
+    full_sample={**REGIONAL_FIELDS, **_SAMPLE, "port": "8000-8100", "target": {"type": "Ip", "value": "10.20.0.0/16"}},
 )

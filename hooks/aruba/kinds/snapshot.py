@@ -2,7 +2,7 @@
 
 from typing import Annotated
 
-from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS, VOLUME_FIELD
 from hooks.aruba.model.kind import Collection, Kind, Names, Put
 from hooks.aruba.model.live import creation_time
 from hooks.aruba.model.marks import At, Column, ReadBy, Source, To
@@ -36,10 +36,6 @@ SNAPSHOT = Kind(
     changes=(Put(("tags",), body=("billingPeriod",)),),
     fixed={"billingPeriod": "Hour"},
     recreate=False,
-    sample={"volumeReference": {"name": "shop-web1-data", "namespace": "default"}, **PROJECT_FIELD},
-    full_sample={
-        **REGIONAL_FIELDS,
-        "volumeReference": {"name": "shop-web1-data", "namespace": "default"},
-        **PROJECT_FIELD,
-    },
+    sample={**VOLUME_FIELD, **PROJECT_FIELD},
+    full_sample={**REGIONAL_FIELDS, **VOLUME_FIELD, **PROJECT_FIELD},
 )
