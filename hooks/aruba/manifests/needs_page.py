@@ -3,6 +3,7 @@
 from itertools import groupby
 
 from hooks.aruba.needs import NEEDS, Need
+from hooks.common.text import capitalize
 from hooks.manifests import yaml_writer
 from hooks.manifests.pages import markdown_table
 
@@ -68,9 +69,4 @@ def needs_page() -> dict[str, str]:
 def _row(needs: list[Need]) -> list[str]:
     first, members = needs[0], ", ".join(f"`{need.member}`" for need in needs)
     others = "All but Project and KeyPair" if first.member.startswith("status.") else "All"
-    return [
-        ", ".join(first.kinds) or others,
-        members,
-        f"It {first.purpose}",
-        first.evidence[0].upper() + first.evidence[1:],
-    ]
+    return [", ".join(first.kinds) or others, members, f"It {first.purpose}", capitalize(first.evidence)]
