@@ -17,9 +17,8 @@ async def plan_report(system, *items, delete=False, prune=None, namespace="defau
     settings = Settings.load({}, {}, system.environ | environ).settings
     manifests = read_objects({"a.yaml": json.dumps({"kind": "List", "items": items})})
     async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", lambda text: None) as cloud:
-        return await plan_aruba(
-            manifests, CommandClient(system.kube, system.clock, namespace), cloud, settings, delete=delete, prune=prune
-        )
+        cluster = CommandClient(system.kube, system.clock, namespace)
+        return await plan_aruba(manifests, cluster, cloud.for_tenant, settings, delete=delete, prune=prune)
 
 
 def exit_codes(report):

@@ -15,7 +15,7 @@ from hooks.cli.connection.cluster import ARUBA_API, CommandClient, path_name
 from hooks.cli.previews.manifests import CannotPlan, RefusedManifest
 from hooks.common.http import Response
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 from hooks.kube.responses import json_body
 from hooks.kube.transport import JSON, MERGE_PATCH, path_of
@@ -76,17 +76,14 @@ async def _run_dry_runs(
                 return "the permissions in a new Namespace are not known"
         return response
 
-    async def try_manifest(item: Raw) -> Response | str | KubeFailure | None:
-        try:
-            return await check(item)
-        except RequestFailed as error:
-            return error.failure
-
     for start in range(0, len(manifests), MAX_CONCURRENCY):
         batch = manifests[start : start + MAX_CONCURRENCY]
-        for item, response in zip(batch, await asyncio.gather(*map(try_manifest, batch)), strict=True):
-            if isinstance(response, KubeFailure):
-                raise CannotPlan(response.text)
+        responses = await asyncio.gather(*map(check, batch), return_exceptions=True)
+        for item, response in zip(batch, responses, strict=True):
+            if isinstance(response, RequestFailed):
+                raise CannotPlan(response.failure.text)
+            if isinstance(response, BaseException):
+                raise response
             cluster.progress.count("Manifests checked by the API server", total=len(manifests))
             yield item, response
 

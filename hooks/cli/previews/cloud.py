@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator, Callable, Container, Iterable, Iterat
 from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
 from functools import partial
-from typing import NamedTuple, Protocol, Self
+from typing import NamedTuple
 
 from hooks.aruba.derived_settings import engine_settings
 from hooks.aruba.engine.read.policies import EngineSettings
@@ -39,13 +39,13 @@ from hooks.cli.previews.cloud_report import build_report
 from hooks.cli.previews.connection_secrets import with_secret_conflicts
 from hooks.cli.previews.manifests import CannotPlan, RefusedManifest, describe_refusal, validate_manifests
 from hooks.cli.previews.output import Highlight, PlanReport, Risk, as_text, with_cluster_flags, wrap_line
-from hooks.cli.previews.pending_deletions import find_pending_losses, highlight_pending_losses, note_pending_losses
+from hooks.cli.previews.pending_deletions import find_pending_losses, note_pending_losses
 from hooks.cli.previews.renames import warn_of_renames, with_blocked_successors
 from hooks.cli.previews.rendered import NOTHING_RENDERED, RenderedObjects
-from hooks.cli.previews.rollouts import MAX_REPEATS, RememberingCloud, is_overtaken
+from hooks.cli.previews.rollouts import MAX_REPEATS, is_overtaken, remember_listings
 from hooks.cli.previews.schedules import SchedulePlanner, split_schedules
 from hooks.cli.previews.secrets import load_secrets, note_changed_variables, secrets_in_manifests
-from hooks.cli.previews.suspended import mark_suspended, note_suspended
+from hooks.cli.previews.suspended import note_suspended
 from hooks.cli.previews.warnings import ObjectWarning, find_planned_warnings, read_warnings
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
@@ -56,10 +56,6 @@ from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.model.names import OBJECT_NAME
-
-
-class CloudReaders(Protocol):
-    def for_tenant(self, tenant: str, /) -> CloudReader: ...
 
 
 class CloudPlan(NamedTuple):
@@ -83,9 +79,6 @@ class _NoCloud(NamedTuple):
 
     text: str
 
-    def for_tenant(self, _tenant: str) -> Self:
-        return self
-
     async def list_resources(self, path: str) -> Failure:
         return Failure(Cause.CREDENTIALS, self.text)
 
@@ -104,7 +97,7 @@ async def plan_files(
     prune = args.selector if args.prune else None
     async with _open_cloud(cluster, settings) as cloud:
         return await plan_aruba(
-            documents, cluster, cloud, settings, notes, delete=args.delete, prune=prune, rendered=rendered
+            documents, cluster, cloud.for_tenant, settings, notes, delete=args.delete, prune=prune, rendered=rendered
         )
 
 
@@ -126,9 +119,10 @@ async def _plan_rendered(rendered: RenderedObjects, args: Namespace, cluster: Co
     try:
         settings = read_settings(args, cluster.host.environ)
     except CannotPlan as error:
-        return await plan_aruba([], cluster, _NoCloud(error.args[0]), Settings(), delete=False, rendered=rendered)
+        no_cloud = _NoCloud(error.args[0])
+        return await plan_aruba([], cluster, lambda _tenant: no_cloud, Settings(), delete=False, rendered=rendered)
     async with _open_cloud(cluster, settings) as cloud:
-        return await plan_aruba([], cluster, cloud, settings, delete=False, rendered=rendered)
+        return await plan_aruba([], cluster, cloud.for_tenant, settings, delete=False, rendered=rendered)
 
 
 async def find_unchanged_warnings(live: Sequence[Raw], args: Namespace, cluster: CommandClient) -> list[ObjectWarning]:
@@ -206,7 +200,7 @@ def _is_certain(outcome: FinalStatus, objects: ShadowObjects, catalog: Catalog) 
 async def plan_aruba(
     documents: list[tuple[str, Raw]],
     cluster: CommandClient,
-    cloud: CloudReaders,
+    reader_for: Callable[[str], CloudReader],
     settings: Settings,
     earlier_notes: Sequence[str] = (),
     *,
@@ -217,7 +211,7 @@ async def plan_aruba(
     may_delete = delete or prune is not None or bool(rendered.deleted)
     if may_delete and not settings.confirm_deletion and await is_confirm_deletion_installed(cluster):
         settings = replace(settings, confirm_deletion=True)
-    readings = RememberingCloud(cloud.for_tenant)
+    readings = remember_listings(reader_for)
     run = partial(
         simulate_manifests, documents, cluster, readings, settings, delete=delete, prune=prune, rendered=rendered
     )
@@ -233,13 +227,14 @@ async def plan_aruba(
     warnings += (warning for warning in rendered.warnings if (warning.kind, warning.path) not in planned)
     actions = list(map(rendered.without_secrets, plan.actions))
     report = build_report(actions, plan.outcomes, notes, plan.refusals, warnings)
-    return report._replace(highlights=[*report.highlights, *highlight_pending_losses(pending)])
+    endangered = [Highlight(Risk.MAY_DELETE_DATA, name) for name in pending]
+    return report._replace(highlights=[*report.highlights, *endangered])
 
 
 async def simulate_manifests(
     documents: list[tuple[str, Raw]],
     cluster: CommandClient,
-    cloud: CloudReaders,
+    reader_for: Callable[[str], CloudReader],
     settings: Settings,
     *,
     delete: bool = False,
@@ -280,7 +275,7 @@ async def simulate_manifests(
         notes, refusals, absent = [*notes, *prune_notes], [*refusals, *refused], _without(absent, refused)
         keys += objects.delete_all(absent, ())
         await planner.prune(in_files, prune)
-    resources = ShadowCloud(catalog, cloud.for_tenant, clock)
+    resources = ShadowCloud(catalog, reader_for, clock)
     count_pass, engine = partial(cluster.progress.count, "Passes simulated"), _engine_settings(settings)
     planned, outcomes = await simulate(catalog, objects, resources, clock, engine, keys, count_pass)
     await planner.check_sources(ignored=pruned)
@@ -308,8 +303,10 @@ def _with_suspensions(
 ) -> CloudPlan:
     """Says what happens only after a resume. `resumed` are the cloud objects whose suspension the plan has ignored."""
     suspended = {(item["kind"], path_name(item)): item for item in (*resumed, *planner.suspended)}
-    delayed = [*rendered.delayed, *planner.find_delayed(suspended)]
-    actions, outcomes = mark_suspended(plan.actions, plan.outcomes, suspended, delayed)
+    # A suspended Component or schedule also delays the objects that it writes.
+    waiting = {*suspended, *rendered.delayed, *planner.find_delayed(suspended)}
+    actions = [action._replace(after_resume=(action.kind, action.path) in waiting) for action in plan.actions]
+    outcomes = [outcome._replace(is_suspended=(outcome.kind, outcome.path) in suspended) for outcome in plan.outcomes]
     notes = [*plan.notes, *note_suspended(actions, outcomes, suspended)]
     return plan._replace(actions=actions, outcomes=outcomes, notes=notes)
 

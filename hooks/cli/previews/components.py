@@ -102,7 +102,7 @@ async def plan_inputs(
     inputs: Documents | CheckoutRoots,
     source_folder: Path | None,
     namespace: str,
-    progress: ProgressCallback = lambda *_: None,
+    progress: ProgressCallback,
 ) -> PlannedInputs | CheckoutRoots:
     """Plans a checkout, or single objects. The cloud objects among them have a plan of their own.
 

@@ -31,18 +31,14 @@ from hooks.kube import KubeClient
 UNDESCRIBED = "whether it holds data is unknown, because you cannot read its CRD"
 
 
-async def open_access(cluster: CommandClient) -> ApiAccess:
-    client = KubeClient(cluster.client, cluster.clock, SAP_OPERATOR_NAME)
-    client.is_preview = True
-    return ApiAccess(await client.resources(), client)
-
-
 async def preview_deletions(cluster: CommandClient, request: DeletionRequest) -> DeletionPreview:
     """Raises `CommandError` if a temporary failure hides which objects have data, or what depends on them."""
     if dig(request.component.raw, "spec", "kubeConfig"):
         return preview_from_records(request, IN_OTHER_CLUSTER, cluster.now())
+    client = KubeClient(cluster.client, cluster.clock, SAP_OPERATOR_NAME)
+    client.is_preview = True
     try:
-        access = await open_access(cluster)
+        access = ApiAccess(await client.resources(), client)
     except RequestRefused as error:
         return preview_from_records(request, str(error), cluster.now())
     except RequestFailed as error:

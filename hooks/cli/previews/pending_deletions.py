@@ -4,13 +4,12 @@ Such a deletion continues as soon as nothing blocks it. The change itself may en
 volume that was deleted earlier, or the obstacle may pass, as when the cloud is still creating the resource.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import DELETE_POLICY
 from hooks.aruba.planning import FinalStatus, ShadowObjects
 from hooks.cli.connection.cluster import path_name
-from hooks.cli.previews.output import Highlight, Risk
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED
@@ -36,7 +35,3 @@ def note_pending_losses(names: Iterable[str], outcomes: Iterable[FinalStatus]) -
     reported = {f"{outcome.kind} {outcome.path}" for outcome in outcomes}
     if others := [name for name in names if name not in reported]:
         yield f"an earlier deletion destroys this data as soon as nothing blocks it: {list_first(others)}"
-
-
-def highlight_pending_losses(names: Sequence[str]) -> list[Highlight]:
-    return [Highlight(Risk.MAY_DELETE_DATA, name) for name in names]

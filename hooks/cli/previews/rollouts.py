@@ -5,6 +5,7 @@ object that knows it. The plan is then repeated with a new copy of the objects, 
 """
 
 from collections.abc import Callable, Iterable
+from functools import cache
 
 from hooks.aruba.model.annotations import create_attempt
 from hooks.aruba.model.catalog import Catalog
@@ -34,17 +35,9 @@ class _RememberingReader:
         return await self._reader.get_resource(path, resource_id)
 
 
-class RememberingCloud:
-    """Lists each collection of each tenant only once."""
-
-    def __init__(self, reader_for: Callable[[str], CloudReader]) -> None:
-        self._reader_for = reader_for
-        self._readers: dict[str, CloudReader] = {}
-
-    def for_tenant(self, tenant: str, /) -> CloudReader:
-        if tenant not in self._readers:
-            self._readers[tenant] = _RememberingReader(self._reader_for(tenant))
-        return self._readers[tenant]
+def remember_listings(reader_for: Callable[[str], CloudReader]) -> Callable[[str], CloudReader]:
+    """Returns readers that list each collection of each tenant only once."""
+    return cache(lambda tenant: _RememberingReader(reader_for(tenant)))
 
 
 async def is_overtaken(

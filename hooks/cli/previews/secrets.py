@@ -87,15 +87,12 @@ def note_changed_variables(planned: Sequence[PlannedAction], objects: ShadowObje
 
 def _merge_string_data(name: SecretName, manifest: Raw) -> Raw:
     """Returns the manifest with `stringData` moved into `data`. The error never quotes a value."""
+    encoded = manifest.get("data") or {}
+    plain = manifest.get("stringData") or {}
     try:
-        values = {key: b64decode("".join(text.split()), validate=True) for key, text in _entries(manifest, "data")}
-        values |= {key: text.encode() for key, text in _entries(manifest, "stringData")}
+        values = {key: b64decode("".join(text.split()), validate=True) for key, text in encoded.items()}
+        values |= {key: text.encode() for key, text in plain.items()}
     except (ValueError, AttributeError):
         rule = "the values of data must be in base64, and those of stringData must be strings"
         raise CannotPlan(f"the Secret {'/'.join(name)} is not valid: {rule}") from None
     return {**manifest, "data": {key: b64encode(value).decode() for key, value in values.items()}}
-
-
-def _entries(manifest: Raw, part: str) -> Iterable[tuple[str, str]]:
-    entries: Raw = manifest.get(part) or {}
-    return entries.items()

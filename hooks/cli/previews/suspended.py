@@ -1,4 +1,4 @@
-"""Says which parts of the plan for Aruba Cloud happen only after something is resumed."""
+"""Reads the cloud objects that may be suspended, and says which of them the plan for Aruba Cloud takes as resumed."""
 
 from collections.abc import Iterable, Mapping, Sequence
 
@@ -18,20 +18,6 @@ from hooks.common.text import MAX_LISTED, list_first
 from hooks.kube.transport import path_of
 
 KindAndPath = tuple[str, str]
-
-
-def mark_suspended(
-    actions: Sequence[PlannedAction],
-    outcomes: Sequence[FinalStatus],
-    suspended: Mapping[KindAndPath, Raw],
-    delayed: Iterable[KindAndPath],
-) -> tuple[list[PlannedAction], list[FinalStatus]]:
-    """`delayed` are the objects that a suspended Component or schedule writes."""
-    waiting = {*suspended, *delayed}
-    return (
-        [action._replace(after_resume=(action.kind, action.path) in waiting) for action in actions],
-        [outcome._replace(is_suspended=(outcome.kind, outcome.path) in suspended) for outcome in outcomes],
-    )
 
 
 def note_suspended(

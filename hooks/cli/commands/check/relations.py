@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from typing import Self
 
 from hooks.aruba.engine.read.policies import find_invalid_values
 from hooks.aruba.kinds import discover
@@ -142,9 +141,6 @@ def check_approvals(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
 
 
 class _EmptyCloud:
-    def for_tenant(self, _tenant: str) -> Self:
-        return self
-
     async def list_resources(self, path: str) -> Listing:
         return Listing((), True, SystemClock().now())
 
@@ -179,7 +175,7 @@ async def check_cloud(
     try:
         async with AsyncClient(transport=transport, base_url="http://cluster.invalid") as client:
             cluster = CommandClient(client, SystemClock())
-            plan = await simulate_manifests(secrets, cluster, _EmptyCloud(), Settings(), rendered=rendered)
+            plan = await simulate_manifests(secrets, cluster, lambda _: _EmptyCloud(), Settings(), rendered=rendered)
     except CannotPlan as problem:
         return [error(text, FileOrigin(folder)) for text in problem.args]
     refused = {(item.manifest["kind"], path_name(item.manifest)): item.message for item in plan.refusals}
