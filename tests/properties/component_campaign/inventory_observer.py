@@ -64,7 +64,7 @@ class InventoryObserver:
 
     def _component_changed(self, _table: str, change: StoreEvent) -> None:
         if change.new.get("type") == release.SECRET_TYPE:
-            self._release_changed(change.new)
+            self._release_changed(change.new, is_deleted=change.verb == "DELETED")
         if change.new.get("kind") != COMPONENT.kind:
             return
         meta = change.new["metadata"]
@@ -91,7 +91,7 @@ class InventoryObserver:
         self._ahead[label] = set() if change.verb == "DELETED" else self._ahead[label] - after.keys()
         self._compare(label)
 
-    def _release_changed(self, secret: Object) -> None:
+    def _release_changed(self, secret: Object, *, is_deleted: bool) -> None:
         """The records must reach the status before the release is replaced, or the Component is gone."""
         meta, record = secret["metadata"], release.read_record(secret)
         label = self.label(meta["namespace"], meta["name"].removeprefix("component-release-"))
@@ -100,6 +100,9 @@ class InventoryObserver:
             begun = record.begun.operation
             if self._inputs.setdefault((record.uid, begun.revision), begun.digest) != begun.digest:
                 self.problems.append(f"revision {begun.revision} of {meta['name']} has two contents")
+            stored = self.components.get(label, {}).get("status", {}).get("revision", 0)
+            if is_deleted and begun.revision > stored:  # nothing in the cluster has this number any more
+                del self._inputs[record.uid, begun.revision]
         self._ahead[label] = named - self._inventories.get(label, {}).keys()
         self._compare(label)
 

@@ -7,7 +7,8 @@ A seed fails if:
 - A wanted object is deleted. A workload may be created again if its taker is suspended.
 - Data is deleted without a consent, or an object is deleted while the child or Namespace that was removed with it waits
   for an answer.
-- Something stays stuck, or is left behind. A Namespace with a protected object may remain if the status names it.
+- Something stays stuck, or is left behind. A Namespace with a protected object may remain if the status names it,
+  or an Event if its Component is gone.
 - `plan` differs from what happens. A planned deletion may still wait for a new manifest that is not ready.
 """
 
@@ -57,6 +58,7 @@ class Checker:
         """For each removed object, all that its commit has removed."""
         self._been_ready: set[tuple[str, str]] = set()
         self._answers: dict[str, Answer] = {}
+        self._events: set[str] = set()
 
     @property
     def wanted(self) -> Repository:
@@ -79,6 +81,8 @@ class Checker:
 
     def observe(self, _table: str, change: StoreEvent) -> None:
         key = key_of(change.new)
+        if change.new["kind"] == "Event":
+            self._events.add(change.new.get("message", ""))
         if key not in self._known:
             return
         self.live[key] = change.new
@@ -188,10 +192,16 @@ class Checker:
         held = self._find_held() | self.questions()
         for key in sorted(self._removed_with.keys() & self.live.keys() - held):
             is_protected = kind_of(key) == "Namespace" and PROTECTED in self.live
-            if is_protected and f"Namespace {name_of(key)}" in whole_message(self.live[ROOT]["status"]):
+            if is_protected and self._is_reported(key):
                 self._answers[key] = Answer.KEEP  # the status need not name it again after a later commit
             if self._answers.get(key) is not Answer.KEEP:
                 yield key
+
+    def _is_reported(self, namespace: str) -> bool:
+        name = f"Namespace {name_of(namespace)}"
+        if self._known[namespace].owner in self.live:
+            return name in whole_message(self.live[ROOT]["status"])
+        return any(f"{name} is kept" in text for text in self._events)
 
     def check_held_objects(self) -> None:
         for key in sorted(self._find_held() - self.live.keys()):

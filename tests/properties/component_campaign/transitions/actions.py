@@ -154,9 +154,12 @@ class UserActions:
             self._arm_faults()
             volume, volumes = self._volume_rng.choice(growing), harness.version.volumes
             revision = harness.component()["status"]["history"][-1]["revision"]
+            before = harness.component()["status"]["revision"]
             harness.log(f"{volume.name} grows")
             await harness.publish(volumes | {volume.name: volume._replace(gibibytes=2)})
             await self._sleep(self._volume_rng.choice((0.2, 2.0, 30.0)))
+            # A rollback rejects only what the user has seen.
+            await harness.expect(lambda: harness.component()["status"]["revision"] > before, "the growth is shown")
             self._observer.amend_request(rolls_back=True)
             await harness.annotate(ROLLBACK, f"{revision}@growth")  # the text after @ makes the request unique
             await harness.expect(lambda: harness.condition().get("reason") == "RolledBack", "the rollback completes")
