@@ -230,7 +230,10 @@ class ComponentsHarness(DataHarness):
 
     def find_unapplied(self, name: str) -> str | None:
         version = self.versions[name]
-        if self.reason(name) != "Ready" or self.applied_version(name) != version.number:
+        generation = self._stored("blueprints.core.cs.sap.com", name)["metadata"]["generation"]
+        # Until the pass that writes the objects has replied, the status is Ready with the previous revision.
+        is_reported = self.status(name).get("lastAppliedRevision") == f"generation:{generation}"
+        if self.reason(name) != "Ready" or not is_reported or self.applied_version(name) != version.number:
             return f"not Ready: {self.describe_component(name)}"
         if not all(revision.get("secret") for revision in self.status(name).get("history", ())[-1:]):
             return f"not stored: {self.describe_component(name)}"
