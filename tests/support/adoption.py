@@ -68,6 +68,17 @@ async def adopt_subject(system: System, kind: str) -> str:
     return ids[kind, kinds.name(kind)]
 
 
+async def delete_adopted_subject(system: System, kind: str) -> None:
+    """Deletes the object. Only an adopted permission may ask whether its resource is kept, and the answer is yes."""
+    name = kinds.name(kind)
+    await system.delete(kind, name)
+    await asyncio.sleep(30)
+    if system.catalog[kind].allows and await system.get(kind, name):
+        await system.until_reason(kind, name, "ConfirmationRequired")
+        await system.annotate(kind, name, delete_policy="orphan")
+    await system.until_gone(kind, name)
+
+
 async def set_tunnel_key(system: System, kind: str) -> None:
     """For a VPNTunnel, writes a new pre-shared key into its Secret. An adopted tunnel refuses changes until then."""
     if kind == "VPNTunnel":

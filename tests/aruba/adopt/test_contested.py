@@ -19,6 +19,7 @@ from tests.support.adoption import (
     create_foreign_resource,
     create_orphaned_resources,
     create_resource_and_adopt_prerequisites,
+    delete_adopted_subject,
     kind_and_name,
     with_annotations,
     with_resource_id,
@@ -108,7 +109,7 @@ async def test_an_adopted_object_stays_adopted_without_its_metadata_or_its_statu
             status = await subject_status(system, kind)
             assert (status["phase"], status["resourceID"], status["origin"]) == ("Active", resource, "Adopted")
         await ERASE[loss](system, kind)
-        await delete_subject(system, kind)
+        await delete_adopted_subject(system, kind)
         assert await system.writes(since) == []
         assert resource in await resource_ids(system)
 
@@ -150,7 +151,7 @@ async def test_nothing_is_written_if_metadata_or_status_is_lost_during_an_adopti
             await asyncio.sleep(5)
             await annotate_subject(system, kind, resource_id=resource)
             await system.until(system.all_active)
-            await delete_subject(system, kind)
+            await delete_adopted_subject(system, kind)
         assert await system.writes(since) == []
 
 
@@ -163,7 +164,7 @@ async def test_an_object_keeps_its_resource_if_the_annotation_names_another_id_l
         since = await last_call_number(system)
         await annotate_subject(system, kind, resource_id="0" * 24)  # an ID that no resource has
         await until_message(system, kind, f"{'0' * 24}, but the resource is {resource}", within=400)
-        await delete_subject(system, kind)
+        await delete_adopted_subject(system, kind)
         assert await system.writes(since) == []
 
 

@@ -10,10 +10,10 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.adoption import adopt_subject
+from tests.support.adoption import adopt_subject, delete_adopted_subject
 from tests.support.checks import condition, whole_message
 from tests.support.console import last_call_number
-from tests.support.kinds import delete_subject, subject_message
+from tests.support.kinds import subject_message
 from tests.support.second_cluster import apply_saved_objects, restore_etcd_snapshot, second_cluster
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
@@ -131,5 +131,5 @@ async def test_the_manifest_of_an_adopted_object_changes_nothing_in_a_second_clu
             await second.annotate("Namespace", "default", adoption_policy="always")
             await second.until(second.all_active, within=200)
             assert (await second.status(kind, kinds.name(kind)))["resourceID"] == resource
-            await delete_subject(second, kind, within=60)
+            await delete_adopted_subject(second, kind)
             assert await first.writes(since) == []
