@@ -36,7 +36,7 @@ from hooks.component.engine.report.outcome import DELETED as DELETED_OUTCOME
 from hooks.component.engine.report.outcome import deletion_outcome
 from hooks.component.model.owners import owner_id
 from hooks.component.model.status import ExistingObjects, Item
-from hooks.component.stored.release import OBJECTS_KEY, pack_json, read_record
+from hooks.component.stored.release import OBJECTS_KEY, SIGNATURE_KEY, pack_json, read_record
 from tests.properties.exploration import run_without_loop, without_garbage_collection
 from tests.support.time import EPOCH
 from tests.unit.component.engine import deletions
@@ -191,7 +191,8 @@ def decide(component: Component, seen: tuple[ReadObject, ...], settled: frozense
 def recover(inventory: Inventory, signed: tuple[str, ...]) -> Inventory | None:
     """Asks the engine for the inventory after a recovery. Call `cache_clear` after a change of the engine."""
     records = [inventory_entry(DEPENDENTS[name]).model_dump(mode="json") for name in signed]
-    secret = release_secret({OBJECTS_KEY: pack_json(records)}, begun=begun(operation("PreHooks", startedAt=EPOCH)))
+    parts = {OBJECTS_KEY: pack_json(records), SIGNATURE_KEY: b"valid"}
+    secret = release_secret(parts, begun=begun(operation("PreHooks", startedAt=EPOCH)))
     ports = SimpleNamespace(releases=SimpleNamespace(is_signed=AsyncMock(return_value=True)))
     component = deletions.component(*map(_item, inventory))
     outcome = run_without_loop(recovery.recover_status(component, Release(secret, read_record(secret)), ports))

@@ -41,8 +41,9 @@ A pass ends before its first write, and lets the status store all this, if it ca
 the same if a new object exists already, or if a rollback needs new records, because only the status says how an object
 came to be managed. The Secret always keeps the revision that the stored status calls the running one, if there is room.
 
-One case remains: a reply is lost, and somebody deletes the Secret or replaces the key before the next pass. Then the
-lost pass's number is used again, and an object that it has created stays without a record if the manifests drop it.
+If the key was replaced meanwhile, the next pass skips the number, and records the named objects that have our label.
+One case remains: a reply is lost, and somebody deletes the Secret before the next pass. Then the lost pass's number is
+used again, and an object that it has created stays without a record if the manifests drop it.
 
 ## Two replicas
 

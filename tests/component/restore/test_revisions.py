@@ -9,6 +9,7 @@ import pytest
 
 from hooks.component.controllers import history
 from hooks.component.model.names import APPROVE, RECONCILE_AT
+from hooks.component.names import KEY_SECRET, NAMESPACE
 from tests.support.component.app import AppUser, deployment
 from tests.support.component.backups import back_up, restore
 from tests.support.component.faults import refuse
@@ -50,16 +51,21 @@ async def test_the_first_pass_of_an_installation_and_of_a_change_writes_the_obje
 
 
 @quick
-async def test_after_a_lost_reply_no_object_is_forgotten_and_no_number_is_used_again(cluster, user) -> None:
+@pytest.mark.parametrize("replaces_key", [False, True])
+async def test_after_a_lost_reply_no_object_is_forgotten_and_no_number_is_used_again(
+    cluster, user, replaces_key
+) -> None:
     number = config_map("a", text="{{ .Release.Revision }}")
     await user.install_files(chart(a=number))
     with replies_are_lost(cluster):
         await user.deploy_files(chart(a=number, lost=config_map("lost")))
         await user.until_live("ConfigMap", "lost")
+        if replaces_key:
+            await user.delete("Secret", KEY_SECRET, NAMESPACE)
         await user.deploy_files(chart(a=number, later=config_map("later")))
-    await user.until_ready(3)
+    await user.until_live("ConfigMap", "later")
     await user.until_gone("ConfigMap", "lost")
-    assert await config_map_text(user) == "3"
+    assert await config_map_text(user) == ("4" if replaces_key else "3")
 
 
 @quick

@@ -79,7 +79,7 @@ class CarelessUser(User):
         while self._foreign_paths:
             await self._cluster.client.delete(self._foreign_paths.pop())
         for key, live in list(self._observer.objects.items()):
-            is_kept_widget = key.kind == "Widget" and is_kept(live)
+            is_kept_widget = key.kind == "Widget" and (is_kept(live) or key not in self._observer.owned_keys())
             if is_kept_widget and not self._wanted:  # once it is pruned, it blocks the deletion of its CRD
                 await self._cluster.client.delete(path_of(key))
         for name in self._wanted:

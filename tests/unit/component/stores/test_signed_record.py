@@ -1,8 +1,10 @@
 """The signature of a release's record, and the operation that a pass recovers from it after a lost reply."""
 
+from unittest.mock import AsyncMock
+
 import pytest
 
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, RequestRefused
 from hooks.component.controllers.deletion.finalize import delete_component
 from hooks.component.controllers.reconcile import apply_component
 from hooks.component.controllers.recovery import recover_status
@@ -10,7 +12,7 @@ from hooks.component.controllers.stores.releases import Release
 from hooks.component.model.status import OperationStage, Phase, Reason, Revision
 from hooks.component.stored.release import OBJECTS_KEY, RECORD_KEY, SIGNATURE_KEY, pack_json, read_items, read_part
 from hooks.component.stored.sealing import sign
-from tests.unit.component.engine.deletions import EARLIER, NOW, component, live, record
+from tests.unit.component.engine.deletions import EARLIER, NOW, OTHER, OURS, component, live, record
 from tests.unit.component.engine.manifests import config_map, manifest
 from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE
 from tests.unit.component.stores.prepared_passes import PassPorts
@@ -175,11 +177,35 @@ async def test_the_operation_of_an_earlier_component_is_not_recovered():
     assert await recover(stores, component()) is None
 
 
-async def test_nothing_is_recovered_from_a_changed_record():
-    stores = PreparedStores()
-    await begin(stores)
-    stores.put(with_parts(stores.get_secret(), {OBJECTS_KEY: FOREIGN_RECORDS}))
-    assert await recover(stores, component()) is None
+async def plant_record(*objects, **options):
+    ports = PassPorts(*objects, **options)
+    await begin(ports)
+    ports.put(with_parts(ports.get_secret(), {OBJECTS_KEY: FOREIGN_RECORDS}))
+    return ports
+
+
+@pytest.mark.parametrize(("owner", "recorded"), [(OURS, ["foreign"]), (OTHER, []), (None, [])])
+async def test_a_changed_record_gives_only_objects_that_the_component_owns_and_no_operation(owner, recorded):
+    ports = await plant_record(live("Secret", "foreign", owner=owner))
+    changes = (await recover(ports, component(status=status(revision=1)))).changes
+    assert [(item.name, item.vanished) for item in changes.inventory] == [(name, True) for name in recorded]
+    assert (changes.operation, changes.release, changes.fields) == (None, None, {"revision": 3})
+
+
+async def test_a_changed_record_cannot_choose_the_next_number():
+    assert await recover(await plant_record(), component()) is None
+
+
+async def test_a_changed_record_that_names_a_forbidden_object_blocks_nothing():
+    ports = await plant_record()
+    ports.steps.resolve_cluster = AsyncMock(side_effect=RequestRefused(FORBIDDEN))
+    assert await recover(ports, component(status=status(revision=1))) is None
+
+
+async def test_a_record_without_a_signature_costs_no_number():
+    ports = PassPorts(key=b"short")
+    await begin(ports)
+    assert await recover(ports, component(status=status(revision=1))) is None
 
 
 @pytest.mark.parametrize(("started_at", "time"), [(EARLIER, EARLIER), (None, NOW)])
