@@ -21,6 +21,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.report.outcome import Outcome, StatusChanges
 from hooks.component.model.component import Component, read_component
 from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.keys import component_key_of
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.names import DROPPED
 from hooks.component.model.owners import OwnerId, is_owned_by
@@ -45,11 +46,15 @@ class OfferReader:
         self._ports = ports
         self._givers: dict[Key, Raw] = {}
         self._keys: set[Key] = set()
+        self._is_first_read = True
 
     async def read(self, dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw], owner: OwnerId) -> Offers:
         components = (live[key] for key in dependents if key[:2] == COMPONENT_KIND and key in live)
         adopts_component = any(not is_owned_by(raw, owner) for raw in components)
         ancestors = await self._read_ancestors() if adopts_component else frozenset()
+        if self._is_first_read:
+            self._is_first_read = False
+            await self._find_earlier_givers(live, owner)
         contested = find_contested(dependents, live, owner)
         if not contested:
             return Offers(ancestors=ancestors)
@@ -61,6 +66,12 @@ class OfferReader:
             self._keys.add(key)
             self._givers[contested[key]] = owners[key].component.raw
         return offers._replace(ancestors=ancestors)
+
+    async def _find_earlier_givers(self, live: Mapping[Key, Raw], owner: OwnerId) -> None:
+        """An interrupted pass may have taken objects without waking their giver, whose name they no longer have."""
+        unapplied = (item.key for item in self._taker.status.inventory if item.adopted and not item.lastAppliedAt)
+        if any(key in live and is_owned_by(live[key], owner) for key in unapplied):
+            self._givers = {component_key_of(raw): raw for raw in await _list_dropped(self._taker, self._ports)}
 
     async def _read_ancestors(self) -> frozenset[str]:
         uids: set[str] = set()
@@ -98,8 +109,12 @@ class OfferReader:
 
 async def read_predecessor(component: Component, rendered: Iterable[Key], ports: Ports) -> Component | None:
     """Returns the Component whose new name this one is."""
-    dropped = await if_permitted(ports.client.list(COMPONENT, namespace=component.namespace, selector=DROPPED)) or []
+    dropped = await _list_dropped(component, ports)
     return find_predecessor(rendered, (other for other in _readable(dropped) if other.name != component.name))
+
+
+async def _list_dropped(component: Component, ports: Ports) -> list[Raw]:
+    return await if_permitted(ports.client.list(COMPONENT, namespace=component.namespace, selector=DROPPED)) or []
 
 
 async def check_handed_over(component: Component, target: TargetCluster, ports: Ports) -> Outcome | None:
