@@ -21,7 +21,7 @@ from hooks.common.parsing.errors import (
 from hooks.common.parsing.hints import explain_syntax_error
 from hooks.common.parsing.missing_separator import find_missing_separator
 from hooks.common.parsing.splitting import json_documents, split_documents
-from hooks.common.parsing.text import NOT_UTF8, WRONG_ENCODING, find_bad_encoding, find_nul, normalize_text
+from hooks.common.parsing.text import NOT_UTF8, WRONG_ENCODING, find_bad_encoding, find_nul, normalize_text, read_text
 
 Content = bytes | str | InvalidFileError
 _UNDECODABLE = "\ue002"
@@ -91,12 +91,10 @@ def read_map(name: str, content: Content, parse: Parse = _parse) -> Raw:
     return parsed
 
 
-def read_json(name: str, content: Content) -> Any:
+def read_json(name: str, content: bytes | str) -> Any:
     """Reads a file that must be JSON, of any type."""
-    text = _decode(name, content)
+    text = read_text(name, content)
     try:
-        if bad_encoding := find_bad_encoding(text):
-            raise InvalidFileError(f"{name}, line {bad_encoding.line}: {bad_encoding.text}")
         return parse_any_depth(json.loads, text.encode())
     except json.JSONDecodeError as error:
         raise InvalidFileError(f"{name}, line {error.lineno}: this is not valid JSON: {error.msg}") from None

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 
 from pydantic import BaseModel
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.webhook_api.replies import CustomizeReply, DecoratorReply, Reply, RetryLater
 from hooks.common.webhook_api.requests import CustomizeCall, DecoratorCall, SyncCall
 
@@ -22,11 +22,10 @@ DECORATED = "component-operator.cs.sap.com/decorated"
 
 def decorated_plurals(controller: Raw) -> frozenset[str]:
     """Returns the plurals in this annotation of a CompositeController."""
-    match controller:
-        case {"metadata": {"annotations": dict(annotations)}} if DECORATED in annotations:
-            return frozenset(str(annotations[DECORATED]).split(","))
-        case _:
-            return frozenset()
+    annotations = dict_at(controller, "metadata", "annotations")
+    if DECORATED not in annotations:
+        return frozenset()
+    return frozenset(str(annotations[DECORATED]).split(","))
 
 
 def finalizer_name(plural: str, group: str) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pydantic import BaseModel, ConfigDict, Field, field_validator
 
 from hooks.common.kube_types.object_meta import ObjectMeta
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.webhook_api.type_checks import check_types
 
 Related = dict[str, dict[str, Raw]]
@@ -36,9 +36,7 @@ class _Call(BaseModel):
     @property
     def versions(self) -> set[str]:
         """Returns the webhook versions that the CompositeController declares. The default is v1 (mc §1.3)."""
-        spec = self.controller.get("spec")
-        hooks = dig(spec, "hooks")
-        declared = hooks.values() if isinstance(hooks, dict) else ()
+        declared = dict_at(self.controller, "spec", "hooks").values()
         return {str(hook.get("version") or "v1") for hook in declared if isinstance(hook, dict)}
 
 

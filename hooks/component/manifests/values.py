@@ -69,16 +69,14 @@ OPTIONS = (
     ),
     _option("events_address", _ADDRESS, "URL of the Flux notification controller; if empty, nothing is sent"),
     _option("cross_namespace_dependencies", BOOLEAN, "allow dependencies on Components in other Namespaces"),
-    ChartValue(
-        "options.httpSources",
-        list(Settings().http_sources),
+    _option(
+        "http_sources",
         _HTTP_SOURCES,
         "URLs that an `httpRepository` and its redirects may point to: `[any]`, `[none]`, or a list of URLs. "
         "Each URL also allows its subpaths. With `[any]`, only cluster administrators can write such a Component",
     ),
-    ChartValue(
-        "options.artifactServers",
-        list(Settings().artifact_servers),
+    _option(
+        "artifact_servers",
         _HTTP_SOURCES,
         "servers from which the operator may download the artifacts of Flux sources: `[any]`, `[none]`, or "
         "the URLs of Flux's source controller",

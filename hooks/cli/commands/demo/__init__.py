@@ -28,12 +28,14 @@ def run(args: Namespace) -> int:
     with tempfile.TemporaryDirectory(prefix="hooks-demo-") as folder:
         try:
             if args.tenants:
-                return asyncio.run(tenants.run_demo(Path(folder), args.timings, seed, SystemClock(), system_random()))
-            scenario = import_module(f"{__name__}.{'platform' if args.platform else args.operator}")
-            return int(asyncio.run(scenario.run_demo(Path(folder), args.timings, seed, SystemClock())))
+                asyncio.run(tenants.run_demo(Path(folder), args.timings, seed, SystemClock(), system_random()))
+            else:
+                scenario = import_module(f"{__name__}.{'platform' if args.platform else args.operator}")
+                asyncio.run(scenario.run_demo(Path(folder), args.timings, seed, SystemClock()))
         except DemoFailed as error:
             _print_failure(error)
             return 1
+    return 0
 
 
 def _print_failure(error: DemoFailed) -> None:

@@ -13,6 +13,7 @@ from hooks.cli.commands.demo.harness import (
     StackEndpoints,
     fetch_statistics,
     run_stack,
+    write_manifests,
 )
 from hooks.cli.commands.demo.view import DemoRow, DemoView, Predicate
 from hooks.cli.machine.package import DEMO_FILES
@@ -22,16 +23,18 @@ from hooks.common.kube_types.objects import Raw
 MANIFESTS = DEMO_FILES / "shop.yaml"
 
 
-async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
-    """Returns 0. Raises `DemoFailed` at the first unexpected result."""
+async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> None:
+    """Raises `DemoFailed` at the first unexpected result."""
     view = DemoView(clock, to_rows)
     view.announce(f"Starting a small Kubernetes API, the webhooks and a simulated Aruba Cloud (seed {seed})")
     async with run_stack(folder, clock, "--timings", timings, "--seed", str(seed)) as endpoints:
         kubectl = Kubectl(endpoints.kubeconfig)
-        file = write_shuffled(folder, seed)
+        documents = load_manifests()
+        seeded_random(seed).shuffle(documents)
+        file = write_manifests(folder / "shop.yaml", documents)
         view.announce(f"kubectl apply -f {MANIFESTS} (one apply, random order)")
         active, create_time = await view.run_step(
-            kubectl, ("apply", "-f", str(file)), all_active(len(load_manifests())), "not all objects became Active"
+            kubectl, ("apply", "-f", file), all_active(len(documents)), "not all objects became Active"
         )
         view.print_values(resource_ids(active))
 
@@ -40,24 +43,14 @@ async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
         stats = await fetch_statistics(endpoints)
         view.announce("Summary")
         view.print_values(format_summary(create_time, delete_time, stats), width=18)
-    check_statistics(stats, len(load_manifests()))
+    check_statistics(stats, len(documents))
     view.announce("demo: everything went as expected, and no process is left running")
-    return 0
 
 
 async def delete_all(view: DemoView, kubectl: Kubectl, endpoints: StackEndpoints, kind: str) -> float:
     """Deletes the object `shop` of this kind. Returns the seconds until no object and no cloud resource is left."""
     words = ("delete", kind, "shop", "--wait=false")
     return (await view.run_step(kubectl, words, all_deleted(endpoints), "not everything was deleted"))[1]
-
-
-def write_shuffled(folder: Path, seed: int) -> Path:
-    """Writes the manifests to one file, in an order that depends on the seed."""
-    documents = load_manifests()
-    seeded_random(seed).shuffle(documents)
-    file = folder / "shop.yaml"
-    file.write_text(yaml.safe_dump_all(documents, sort_keys=False))
-    return file
 
 
 def cloud_objects(objects: list[Raw]) -> list[Raw]:

@@ -15,8 +15,8 @@ RESOURCE_COUNT = 9
 """Cloud resources in the chart."""
 
 
-async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
-    """Returns 0. Raises `DemoFailed` at the first unexpected result."""
+async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> None:
+    """Raises `DemoFailed` at the first unexpected result."""
     view = DemoView(clock, _to_rows, component.status_message)
     view.announce("Starting a small Kubernetes API, both operators and a simulated Aruba Cloud")
     async with run_stack(folder, clock, "--operator", BOTH, "--timings", timings, "--seed", str(seed)) as endpoints:
@@ -37,7 +37,6 @@ async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
         view.print_values(aruba.format_summary(create_time, delete_time, stats), width=18)
     aruba.check_statistics(stats, RESOURCE_COUNT)
     view.announce("demo: everything went as expected, and no process is left running")
-    return 0
 
 
 def _to_rows(objects: list[Raw]) -> list[DemoRow]:

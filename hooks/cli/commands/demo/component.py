@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable
+from collections.abc import Sequence
 from pathlib import Path
 
 from hooks.cli.commands.demo.harness import DemoFailed, Kubectl, of_kind, run_stack, sum_metrics
@@ -23,8 +23,8 @@ SHORT_KINDS = {"CustomResourceDefinition": "CRD"}
 PHASE_LABELS = {"ScheduledForApplication": "waiting", "ScheduledForDeletion": "waiting"}
 
 
-async def run_demo(folder: Path, _timings: str, _seed: int, clock: Clock) -> int:
-    """Returns 0. Raises `DemoFailed` at the first unexpected result."""
+async def run_demo(folder: Path, _timings: str, _seed: int, clock: Clock) -> None:
+    """Raises `DemoFailed` at the first unexpected result."""
     view = DemoView(clock, to_rows, status_message)
     view.announce("Starting a small Kubernetes API, a small Metacontroller and the webhooks")
     async with run_stack(folder, clock, "--operator", "component") as endpoints:
@@ -70,7 +70,6 @@ async def run_demo(folder: Path, _timings: str, _seed: int, clock: Clock) -> int
     if leftovers:
         raise DemoFailed(f"these objects are left in the cluster: {', '.join(leftovers)}")
     view.announce("demo: everything went as expected, and no process is left running")
-    return 0
 
 
 def _write_blueprint(folder: Path, version: int) -> str:
@@ -127,9 +126,8 @@ def _ready_at_revision(revision: int) -> Predicate:
     return is_met
 
 
-def _check_waves(inventory: Iterable[Raw]) -> None:
+def _check_waves(items: Sequence[Raw]) -> None:
     """Checks that no object is written before all objects of earlier waves are ready."""
-    items = list(inventory)
     current_wave = min((item["applyOrder"] for item in items if item["phase"] not in FINISHED_PHASES), default=0)
     for item in items:
         if item["phase"] in ("Creating", "Updating") and item["applyOrder"] > current_wave:

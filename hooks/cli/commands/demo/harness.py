@@ -13,6 +13,8 @@ from itertools import combinations
 from pathlib import Path
 from typing import Any, NamedTuple
 
+import yaml
+
 from hooks.cli.machine.package import PACKAGE
 from hooks.common.clock import Clock, Polling
 from hooks.common.http import AsyncClient
@@ -138,6 +140,12 @@ class Kubectl:
     async def get_table(self) -> str:
         """Returns the shown objects as a table for people."""
         return await self("get", self._resources, "--all-namespaces")
+
+
+def write_manifests(file: Path, documents: list[Raw]) -> str:
+    """Writes the manifests to one file, and returns its path for kubectl."""
+    file.write_text(yaml.safe_dump_all(documents, sort_keys=False))
+    return str(file)
 
 
 def of_kind(kind: str, objects: list[Raw]) -> list[Raw]:

@@ -24,14 +24,13 @@ APP_OBJECTS = ("secret/database", "deployment/web", "service/web")
 WRITTEN_SECRETS = ("secret/shop-password", "secret/shop-database", "secret/shop-kubeconfig")
 
 
-async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
-    """Returns 0. Raises `DemoFailed` at the first unexpected result."""
+async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> None:
+    """Raises `DemoFailed` at the first unexpected result."""
     view = new_view(clock, WAIT_TIMEOUT if timings == "fast" else SLOW_TIMEOUT)
     view.announce("Starting two small Kubernetes APIs, both operators and a simulated Aruba Cloud")
     async with run_stack(folder, clock, "--operator", BOTH, "--timings", timings, "--seed", str(seed)) as endpoints:
         await run_scenario(endpoints, folder, view, clock)
     view.announce("demo: everything went as expected, and no process is left running")
-    return 0
 
 
 def new_view(clock: Clock, timeout: float = WAIT_TIMEOUT) -> DemoView:

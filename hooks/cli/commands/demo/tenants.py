@@ -3,10 +3,8 @@
 from pathlib import Path
 from typing import Any, NamedTuple
 
-import yaml
-
 from hooks.cli.commands.demo.aruba import all_active, all_deleted, load_manifests, resource_ids, to_rows
-from hooks.cli.commands.demo.harness import DemoFailed, Kubectl, StackEndpoints, run_stack
+from hooks.cli.commands.demo.harness import DemoFailed, Kubectl, StackEndpoints, run_stack, write_manifests
 from hooks.cli.commands.demo.openbao import run_openbao
 from hooks.cli.commands.demo.view import DemoView
 from hooks.common.clock import Clock, Random, seeded_random
@@ -28,8 +26,8 @@ class CloudCall(NamedTuple):
     status: int
 
 
-async def run_demo(folder: Path, timings: str, seed: int, clock: Clock, rng: Random) -> int:
-    """Returns 0. Raises `DemoFailed` at the first unexpected result."""
+async def run_demo(folder: Path, timings: str, seed: int, clock: Clock, rng: Random) -> None:
+    """Raises `DemoFailed` at the first unexpected result."""
     view = DemoView(clock, to_rows)
     keys = {tenant: (client, f"secret-{rng.getrandbits(64):016x}") for tenant, client in CLIENTS.items()}
     view.announce("Starting a real OpenBao with the API keys of two tenants, and a role that may read them")
@@ -40,7 +38,6 @@ async def run_demo(folder: Path, timings: str, seed: int, clock: Clock, rng: Ran
             await _register_clients(endpoints, dict(keys.values()))
             await _run_scenario(folder, view, Kubectl(endpoints.kubeconfig), endpoints, clock, seed)
     view.announce("demo: neither tenant could read the other's resources, and no process is left running")
-    return 0
 
 
 async def _register_clients(endpoints: StackEndpoints, clients: dict[str, str]) -> None:
@@ -55,7 +52,7 @@ async def _run_scenario(
     view.announce("kubectl apply: the same manifests in two namespaces, each for its own tenant")
     start = clock.monotonic()
     documents = [*_namespaces(), *tenant_manifests(seed)]
-    await kubectl("apply", "-f", _write_manifests(folder / "shops.yaml", documents))
+    await kubectl("apply", "-f", write_manifests(folder / "shops.yaml", documents))
     objects = await view.wait_until(kubectl, all_active(len(documents) - 2), start, "not all objects became Active")
     view.print_values(resource_ids(objects))
     owners = {_project_id(objects, namespace): CLIENTS[tenant] for namespace, tenant in TENANTS.items()}
@@ -65,7 +62,7 @@ async def _run_scenario(
     view.announce("team-green tries to adopt the project of team-blue by its ID")
     blue_project = _project_id(objects, "team-blue")
     adopter = _project_object(FOREIGN_PROJECT, TENANTS["team-green"], {"arubacloud.com/resource-id": blue_project})
-    await kubectl("apply", "-f", _write_manifests(folder / "project.yaml", [adopter]))
+    await kubectl("apply", "-f", write_manifests(folder / "project.yaml", [adopter]))
     view.print_output(await _wait_for_refusal(kubectl, clock, FOREIGN_PROJECT, "Forbidden"))
     _check_isolation(view, await _fetch_calls(endpoints), owners)
 
@@ -102,11 +99,6 @@ def _namespaces() -> list[Raw]:
 def _project_object(name: str, tenant: str, annotations: dict[str, str]) -> Raw:
     meta = {"name": name, "namespace": "team-green", "annotations": annotations}
     return {"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": meta, "spec": {"tenant": tenant}}
-
-
-def _write_manifests(file: Path, documents: list[Raw]) -> str:
-    file.write_text(yaml.safe_dump_all(documents, sort_keys=False))
-    return str(file)
 
 
 def _project_id(objects: list[Raw], namespace: str) -> str:

@@ -5,11 +5,11 @@ from typing import NamedTuple
 
 from hooks.aruba.model.annotations import go_finalizer
 from hooks.aruba.model.catalog import Catalog
+from hooks.cli.commands.doctor.installation import report_predecessor
 from hooks.cli.commands.doctor.progress import check_progress
 from hooks.cli.connection.cluster import CommandClient, meta, path_name
 from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
 from hooks.cli.installation.operators import ARUBA
-from hooks.cli.installation.setup.steps import scale
 from hooks.cli.installation.workloads import Workload, find_predecessors
 from hooks.cli.remedies import EXPLAIN
 from hooks.common.advice import Subject
@@ -72,16 +72,9 @@ def check_go_operator(
     workloads: list[Workload] | KubeFailure | None, with_go_finalizer: list[str], base_urls: Iterable[str]
 ) -> list[Finding]:
     """Reports a running Go operator. With two active operators, both create and delete resources."""
-    findings = []
     listed = workloads if isinstance(workloads, list) else []
     running = [item for item in find_predecessors(ARUBA, listed) if item.replicas]
-    for workload in running:
-        message = f"the Go operator is running ({workload})"
-        if any(base_urls):
-            message = f"{message}, and this operator is active too: both act on every object"
-            findings.append(fail(message, scale(workload, 0, "To stop the Go operator")))
-        else:
-            findings.append(warn(message, scale(workload, 0, "To stop it before you activate this operator")))
+    findings = [report_predecessor("the Go operator", item, "object", is_active=any(base_urls)) for item in running]
     if with_go_finalizer and not running:
         message = f"the Go operator's finalizer is on {_format_names(with_go_finalizer)}"
         fix = "before you activate this operator, make sure that the Go operator is scaled to 0, also in other clusters"

@@ -2,11 +2,11 @@
 
 from datetime import datetime, timedelta
 
+from hooks.cli.commands.doctor.installation import report_predecessor
 from hooks.cli.commands.doctor.progress import check_progress
 from hooks.cli.connection.cluster import meta, path_name
-from hooks.cli.inspection.finding import Finding, fail, not_checked, ok, warn
+from hooks.cli.inspection.finding import Finding, not_checked, ok, warn
 from hooks.cli.installation.operators import COMPONENT
-from hooks.cli.installation.setup.steps import scale
 from hooks.cli.installation.workloads import Workload, find_predecessors
 from hooks.cli.remedies import EXPLAIN
 from hooks.common.advice import Subject
@@ -54,15 +54,8 @@ def check_sap_operator(workloads: list[Workload] | KubeFailure | None, items: li
     """Reports SAP's operator by its image, or else by its status. `active`: this operator writes dependents."""
     if not isinstance(workloads, list):
         return [not_checked("SAP's operator", workloads)]
-    findings = []
-    for workload in find_predecessors(COMPONENT, workloads):
-        if workload.replicas or workload.ready_replicas:
-            message = f"SAP's operator is running ({workload})"
-            if active:
-                message += ", and this operator is active too: both act on every Component"
-                findings.append(fail(message, scale(workload, 0, "To stop SAP's operator")))
-            else:
-                findings.append(warn(message, scale(workload, 0, "To stop it before you activate this operator")))
+    running = [item for item in find_predecessors(COMPONENT, workloads) if item.replicas or item.ready_replicas]
+    findings = [report_predecessor("SAP's operator", item, "Component", is_active=active) for item in running]
     written_by_sap = [path_name(item) for item in items if is_from_sap(item)]
     if written_by_sap and not findings:
         fix = "make sure that it is stopped; it may run with another image name (docs/apps/from-sap.md)"

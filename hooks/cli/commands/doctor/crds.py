@@ -23,8 +23,13 @@ async def check_crds(cluster: CommandClient, expected: ExpectedManifests, setup:
     fix = setup.reinstall_crds("To install the CRDs of this version", expected.groups)
     version = expected.names.version
     pairs = list(zip(desired.values(), found, strict=True))
-    newer = _find_newer_crds(pairs, version)
-    if any(_has_other_fields(crd, live, version) for crd, live in pairs):
+    installed = [(crd, live) for crd, live in pairs if isinstance(live, dict)]
+    extended = [crd["metadata"]["name"] for crd, live in installed if _accepts_more(live, crd, version)]
+    # A CRD does not record its release, but releases only add fields. The fix replaces all CRDs at once, so one newer
+    # CRD rules it out for the others too.
+    is_any_older = any(_accepts_more(crd, live, version) for crd, live in installed)
+    newer = [] if is_any_older else extended
+    if extended:  # applying the desired CRDs could remove fields from stored objects
         fix = f"follow {setup.chart.migration_guide}, because the installed CRDs have fields that this version lacks"
     problems = {
         crd["metadata"]["name"]: finding
@@ -51,27 +56,9 @@ async def _read_crd(cluster: CommandClient, name: str) -> Raw | KubeFailure | No
         return error.failure
 
 
-def _find_newer_crds(pairs: list[tuple[Raw, Raw | KubeFailure | None]], version: str) -> list[str]:
-    """Returns the CRDs that accept more than this version's, or nothing if any installed CRD accepts less.
-
-    A CRD does not record its release, but releases only add fields. The fix replaces all CRDs at once, so one newer
-    CRD rules it out for the others too.
-    """
-    newer = []
-    for desired, live in pairs:
-        if not isinstance(live, dict):
-            continue
-        needed, accepted = _fields_of(desired, version), _fields_of(live, version)
-        if needed - accepted:
-            return []
-        if accepted - needed:
-            newer.append(desired["metadata"]["name"])
-    return newer
-
-
-def _has_other_fields(desired: Raw, live: Raw | KubeFailure | None, version: str) -> bool:
-    """Says whether applying the desired CRD could remove fields from stored objects."""
-    return isinstance(live, dict) and bool(_fields_of(live, version) - _fields_of(desired, version))
+def _accepts_more(crd: Raw, other: Raw, version: str) -> bool:
+    """Says whether a CRD has fields or values that the other one lacks."""
+    return bool(_fields_of(crd, version) - _fields_of(other, version))
 
 
 def _fields_of(crd: Raw, version: str) -> set[str]:

@@ -20,7 +20,7 @@ from hooks.cli.installation.operators import OperatorChart
 from hooks.cli.installation.setup import InstallMethod, OperatorSetup, Step, find_setup
 from hooks.cli.installation.setup.detection import PART_OF, find_webhooks_workload, runs_local_mode
 from hooks.cli.installation.setup.remedies import RESTART, RUN_BOTH_LOCALLY
-from hooks.cli.installation.setup.steps import install, read_log
+from hooks.cli.installation.setup.steps import install, read_log, scale
 from hooks.cli.installation.workloads import Workload, find_predecessors, list_workloads, survey_workloads
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import dig
@@ -184,6 +184,15 @@ async def _report_absent(cluster: CommandClient, setups: Sequence[OperatorSetup]
     subject = f"the {setups[0].chart.title} is" if len(setups) == 1 else "the operators are"
     step = RUN_BOTH_LOCALLY.advise() if await runs_local_mode(cluster) else install(setups)
     return fail(f"{subject} not installed at {cluster.server}", step)
+
+
+def report_predecessor(title: str, workload: Workload, subject: str, *, is_active: bool) -> Finding:
+    """Reports that the operator which this one replaces is running. `is_active`: this operator writes too."""
+    message = f"{title} is running ({workload})"
+    if not is_active:
+        return warn(message, scale(workload, 0, "To stop it before you activate this operator"))
+    message += f", and this operator is active too: both act on every {subject}"
+    return fail(message, scale(workload, 0, f"To stop {title}"))
 
 
 async def _check_ambiguous_names(cluster: CommandClient, expected: ExpectedManifests) -> list[Finding]:

@@ -22,7 +22,7 @@ from hooks.aruba.model.wire import Listing, Reading
 from hooks.aruba.settings import Settings
 from hooks.cli.commands.import_.existing import namespace_exists, read_existing
 from hooks.cli.commands.import_.next_steps import format_commands, secret_notes
-from hooks.cli.commands.import_.output import file_name, format_stream, write_files
+from hooks.cli.commands.import_.output import file_name, format_stream, left_out_lines, write_files
 from hooks.cli.commands.import_.writing import SUGGESTED_FILE, select_manifests, write_stdout
 from hooks.cli.connection.cloud import RetryingCloud, with_key_hints
 from hooks.cli.connection.cluster import path_name
@@ -111,7 +111,7 @@ async def _write_manifests(
     if count := len(objects_by_resource(objects).keys() & {resource.key for resource in selected or contents.found}):
         _log(f"resources skipped because they already have an object in the cluster: {count}")
     if args.output != STDOUT or not sys.stdout.isatty():  # otherwise the terminal shows them as comments
-        for line in [*contents.warnings, *contents.refused, *map(str, result.skipped)]:
+        for line in left_out_lines(result, contents):
             print_line(line, sys.stderr)
     await _print_steps(catalog, result, target.namespace, args)
     return 1 if result.skipped or contents.warnings else 0

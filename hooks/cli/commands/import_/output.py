@@ -12,7 +12,7 @@ from hooks.manifests.yaml_writer import to_yaml
 
 def format_stream(result: ImportResult, contents: ProjectContents, project: str) -> str:
     """Returns all manifests as one text that begins with the resources that are left out."""
-    head = "".join(f"# {line}\n" for line in (*_header_lines(result, project), *_left_out_lines(result, contents)))
+    head = "".join(f"# {line}\n" for line in (*_header_lines(result, project), *left_out_lines(result, contents)))
     return head + "".join(f"---\n{_format_document(resource)}" for resource in result.imported)
 
 
@@ -22,7 +22,7 @@ def write_files(result: ImportResult, contents: ProjectContents, project: str, f
     Raises `CommandError`, before the first write if a file already exists.
     """
     texts = {file_name(resource): _format_document(resource) for resource in result.imported}
-    left_out = [*_left_out_lines(result, contents)]
+    left_out = left_out_lines(result, contents)
     if left_out:
         texts[LEFT_OUT_FILE] = "".join(f"{line}\n" for line in [*_header_lines(result, project), *left_out])
     write_folder(folder, texts, force=force)
@@ -44,7 +44,5 @@ def _header_lines(result: ImportResult, project: str) -> Iterator[str]:
     yield "Applying them changes nothing in the cloud, and neither does deleting them again."
 
 
-def _left_out_lines(result: ImportResult, contents: ProjectContents) -> Iterator[str]:
-    yield from contents.warnings
-    yield from contents.refused
-    yield from map(str, result.skipped)
+def left_out_lines(result: ImportResult, contents: ProjectContents) -> list[str]:
+    return [*contents.warnings, *contents.refused, *map(str, result.skipped)]

@@ -50,8 +50,7 @@ def run_until_stopped(operator: str, state: Path, args: Namespace, announce: Cal
         args.kaas,
         args.repository,
     )
-    with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
-        return runner.run(_serve(operator, options, args.live, announce))
+    return uvloop.run(_serve(operator, options, args.live, announce))
 
 
 def _import_local_mode(operator: str) -> ModuleType:

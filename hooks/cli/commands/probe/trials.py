@@ -45,7 +45,8 @@ async def probe_network(session: ProbeSession, project: CreatedResource) -> Tria
     subnet = await create("Subnet", "probe-advanced", {"cidr": "10.20.1.0/24"}, vpc, project)
     group = await create("SecurityGroup", "probe-group", {}, vpc, project)
     for created in filter(None, (vpc, subnet, group)):
-        _record_default(session, created)
+        is_default = created.found.live.get("default") is True
+        record(f"default-{created.found.kind.names.singular}", "default" if is_default else "")
     basic = await create("Subnet", "probe-basic", {"type": "Basic", "cidr": "10.20.77.0/24"}, vpc, project)
     if basic is not None:
         has_requested_range = basic.found.live.get("network.address") == "10.20.77.0/24"
@@ -194,8 +195,3 @@ async def _probe_boot_reuse(session: ProbeSession, deleted: TrialServer) -> Crea
     result = await session.create_with_retries("CloudServer", "probe-server", {"flavorName": "CSO1A2"}, *deleted.used)
     session.findings.record("boot-reuse", rejection_of(result))
     return None if isinstance(result, Failure) else result
-
-
-def _record_default(session: ProbeSession, created: CreatedResource) -> None:
-    default = created.found.live.get("default") is True
-    session.findings.record(f"default-{created.found.kind.names.singular}", "default" if default else "")

@@ -19,6 +19,7 @@ from hooks.cli.installation.releases.helm_process import HelmAction
 from hooks.cli.installation.webhooks import belongs_to_webhooks
 from hooks.cli.machine.package import PACKAGE
 from hooks.cli.objects.object_client import CommandError
+from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import merge_values, read_objects
 from hooks.common.text import one_line
@@ -61,12 +62,8 @@ def render_chart(chart: OperatorChart, release: str, namespace: str, values: Raw
 def effective_values(chart: OperatorChart, values: Raw) -> Raw:
     """Returns the values together with the chart's defaults. A value that `null` removes has its default too."""
     with Chart.load(chart.folder) as loaded:
-        return merge_values(loaded.values, _without_nulls(values))
-
-
-def _without_nulls(values: Raw) -> Raw:
-    present = {key: value for key, value in values.items() if value is not None}
-    return {key: _without_nulls(value) if isinstance(value, dict) else value for key, value in present.items()}
+        without_nulls = merge_applied({}, values)
+        return merge_values(loaded.values, without_nulls)
 
 
 def chart_metadata(chart: OperatorChart) -> Raw:
