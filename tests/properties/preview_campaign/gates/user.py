@@ -216,12 +216,16 @@ class GateUser:
         assert response.is_success, response.text
 
     async def _release_head(self) -> None:
-        """Approves once, and waits for a window. Then the last commit must run."""
+        """Approves once, and again after a rollback, and waits for a window. Then the last commit must run."""
         await asyncio.sleep(20)
         if self._judge.rules.get("approval") and not await self.approve():
             raise ViolationError(f"nothing can be approved: {await self._describe()}")
         deadline = self._admin.clock.monotonic() + RELEASE_TIME + WINDOW_PERIOD
+        rollbacks = self._result.counts["rollbacks"]
         while problem := await self._find_unreleased():
+            if self._result.counts["rollbacks"] > rollbacks:
+                await self._release_head()
+                return
             if self._admin.clock.monotonic() > deadline:
                 raise ViolationError(f"version {self._head.number} is stuck at {problem}: {await self._describe()}")
             await asyncio.sleep(10)
