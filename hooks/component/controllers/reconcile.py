@@ -49,6 +49,7 @@ from hooks.component.engine.report.outcome import (
 from hooks.component.engine.report.status import has_new_reconcile_request, with_attempt
 from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError
+from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.parents import parent_of
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import State
@@ -149,6 +150,8 @@ async def _begins_at_once(component: Component, inputs: Inputs, ports: Ports) ->
         return True
     if status.state is not State.READY or has_new_reconcile_request(component.raw):
         return False
+    if any(item.key[:2] == COMPONENT_KIND for item in status.inventory):
+        return False  # its children would still be Ready with the previous commit
     if parent_of(component.raw) is None or ports.client.is_preview:
         return True
     # A parent that is rolled back labels its children before it reverts their inputs.

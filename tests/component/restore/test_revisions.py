@@ -14,6 +14,7 @@ from tests.support.component.app import AppUser, deployment
 from tests.support.component.backups import back_up, restore
 from tests.support.component.faults import refuse
 from tests.support.component.gates import APPROVAL
+from tests.support.component.git_team import child, folder, git_team
 from tests.support.component.rollbacks import config_map_text, history_secrets, roll_back, version_manifests
 from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.runs import hook_job
@@ -236,3 +237,11 @@ async def test_an_unprepared_rollback_keeps_an_object_that_the_rejected_revision
     await user.until_gone("ConfigMap", "new")
     await asyncio.sleep(60)
     assert await user.get("ConfigMap", "theirs")
+
+
+@quick
+async def test_a_parent_is_not_ready_with_a_commit_that_breaks_its_grandchild(tmp_path) -> None:
+    parents = folder("apps", child("team")) | folder("team", child("shop"))
+    async with git_team(tmp_path, parents | folder("shop", config_map("a"))) as team:
+        await team.merge(parents | folder("shop", deployment("web")))
+        assert (await team.user.live("Component", "root"))["status"]["state"] == "Processing"
