@@ -186,7 +186,8 @@ async def plant_record(*objects, **options):
 
 @pytest.mark.parametrize(("owner", "recorded"), [(OURS, ["foreign"]), (OTHER, []), (None, [])])
 async def test_a_changed_record_gives_only_objects_that_the_component_owns_and_no_operation(owner, recorded):
-    ports = await plant_record(live("Secret", "foreign", owner=owner))
+    # Without the permission to list, no label selector leaves out the objects of others.
+    ports = await plant_record(live("Secret", "foreign", owner=owner), failures={"list Secret": FORBIDDEN})
     changes = (await recover(ports, component(status=status(revision=1)))).changes
     assert [(item.name, item.vanished) for item in changes.inventory] == [(name, True) for name in recorded]
     assert (changes.operation, changes.release, changes.fields) == (None, None, {"revision": 3})
