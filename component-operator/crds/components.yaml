@@ -1024,9 +1024,6 @@ spec:
                             message:
                               description: Why the manifests could not be stored.
                               type: string
-                            sourceRevision:
-                              description: Source revision.
-                              type: string
                             inputs:
                               description: Short digest of the approved templates and values, except Secrets and lookups.
                                 Only these may rotate a Secret.
@@ -1036,6 +1033,10 @@ spec:
                         token:
                           description: The value of the approve annotation that approves exactly this release.
                           type: string
+                        since:
+                          description: When it got its present manifests.
+                          type: string
+                          format: date-time
                         needsApproval:
                           description: True until somebody has approved it, if the rules ask for that.
                           type: boolean
@@ -1321,15 +1322,15 @@ spec:
                         message:
                           description: Why the manifests could not be stored.
                           type: string
-                        sourceRevision:
-                          description: Source revision.
-                          type: string
                         inputs:
                           description: Short digest of the approved templates and values, except Secrets and lookups. Only
                             these may rotate a Secret.
                           type: string
                         manifests:
                           description: Short digest of its objects and Helm hooks.
+                          type: string
+                        sourceRevision:
+                          description: Source revision.
                           type: string
                         sourceDigest:
                           description: Digest of the source.
@@ -1645,6 +1646,36 @@ spec:
                         type: boolean
                     required:
                       - revision
+                approvals:
+                  description: The last 20 approvals, also of revisions that never became ready. The most recent one is
+                    last.
+                  type: array
+                  items:
+                    description: An approval that the operator has accepted.
+                    type: object
+                    properties:
+                      revision:
+                        description: The approved revision. Not set if the approval has loosened spec.release.
+                        type: integer
+                        format: int64
+                      sourceRevision:
+                        description: Source revision.
+                        type: string
+                      by:
+                        description: The approver's user name. Not set for an unnamed approval.
+                        type: string
+                      at:
+                        description: When the operator first saw the approval.
+                        type: string
+                        format: date-time
+                      result:
+                        description: Released, ReleasedOutsideWindow, ReleasedBeforeOther (before a parent or dependency)
+                          or LoosenedRules. An unused approval has Waiting, EndedBySecret, EndedByRollback or EndedByChange,
+                          and the next one replaces it.
+                        type: string
+                    required:
+                      - at
+                      - result
                 rollbackRequest:
                   description: Last handled value of the rollback annotation.
                   type: string

@@ -14,6 +14,7 @@ from hooks.manifests.schema import Schema, strip_keyword, structural_schema
 from hooks.manifests.served_kind import printer_column
 
 _AGE = printer_column("Age", ".metadata.creationTimestamp", "date")
+_WITHOUT_ENUMS = ("inventory", "operation", "gate", "approvals")
 
 
 def crds() -> list[Raw]:
@@ -72,5 +73,5 @@ def _component_status() -> Schema:
     fields = schema["properties"]
     gate, converted = fields["gate"]["properties"], strip_keyword(structural_schema(GatedRelease), "default")
     gate["running"] = gate["waiting"]["properties"]["release"] = converted
-    fields = fields | {name: strip_keyword(fields[name], "enum") for name in ("inventory", "operation", "gate")}
+    fields = fields | {name: strip_keyword(fields[name], "enum") for name in _WITHOUT_ENUMS}
     return {**schema, "properties": fields, "default": {"observedGeneration": -1}}

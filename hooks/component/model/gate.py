@@ -5,13 +5,22 @@ from typing import NamedTuple
 from hooks.common.kube_types.confirmed_data import is_entry, is_list
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.tool_keys import ARGO_MANAGERS, FLUX_KEPT_MANAGER, KEPT_MANAGER, SERVER_MANAGERS
+from hooks.common.text import one_line
+from hooks.common.times import format_time
 from hooks.component.model.advisor import split_tokens
 from hooks.component.model.conversion.gate import convert_gate
 from hooks.component.model.names import APPROVE, SAP_OPERATOR_NAME
-from hooks.component.model.status import WaitingRelease
+from hooks.component.model.status import ApprovalRecord, ApprovalResult, WaitingRelease
 
 NOW = "now"
-"""The word of an approval that passes a closed window."""
+"""The word of an approval that passes a closed window, and the waiting release of a parent or a dependency."""
+APPROVER_PREFIX = ",by:"
+"""The rest of the annotation after this text is the approver's user name, which may contain commas and blanks."""
+_MAX_NAME_LENGTH = 300
+_EXCEPTIONS = {
+    ApprovalResult.PASSED_WINDOW: ", outside the windows",
+    ApprovalResult.PASSED_OTHER: ", ahead of the waiting release of a parent or a dependency",
+}
 _APPLYING_MANAGERS = (
     SAP_OPERATOR_NAME,
     "helm",
@@ -33,6 +42,8 @@ class Approval(NamedTuple):
     words: tuple[str, ...] = ()
     is_ignored: bool = False
     """The annotation comes from a manifest. Whoever can commit could otherwise approve."""
+    by: str | None = None
+    """The approver. The admission policy refuses any other name than that of the writer."""
 
     def covers(self, token: str | None) -> bool:
         return token in self.words and not self.is_ignored
@@ -47,9 +58,17 @@ class Approval(NamedTuple):
 
 
 def read_approval(component: Raw) -> Approval:
-    words = tuple(split_tokens(dig(component, "metadata", "annotations", APPROVE) or ""))
+    text, _, name = (dig(component, "metadata", "annotations", APPROVE) or "").partition(APPROVER_PREFIX)
+    words = tuple(split_tokens(text))
     entries = dig(component, "metadata", "managedFields") or ()
-    return Approval(words, is_ignored=bool(words) and not any(map(_is_annotation_by_hand, entries)))
+    is_ignored = bool(words) and not any(map(_is_annotation_by_hand, entries))
+    return Approval(words, is_ignored, one_line(name, _MAX_NAME_LENGTH) or None)
+
+
+def describe_approval(record: ApprovalRecord) -> str:
+    """Returns a phrase such as `approved by alice at 2027-01-04T09:30:00Z, outside the windows`."""
+    approver = record.by or "an unnamed approver"
+    return f"approved by {approver} at {format_time(record.at)}{_EXCEPTIONS.get(record.result, '')}"
 
 
 def _is_annotation_by_hand(entry: Raw) -> bool:

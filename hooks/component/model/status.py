@@ -100,6 +100,19 @@ class HookResult(StrEnum):
     FAILED = "Failed"
 
 
+class ApprovalResult(StrEnum):
+    """What an approval has led to."""
+
+    RELEASED = "Released"
+    PASSED_WINDOW = "ReleasedOutsideWindow"
+    PASSED_OTHER = "ReleasedBeforeOther"
+    LOOSENED = "LoosenedRules"
+    WAITING = "Waiting"
+    ENDED_BY_SECRET = "EndedBySecret"  # noqa: S105 - no password
+    ENDED_BY_ROLLBACK = "EndedByRollback"
+    ENDED_BY_CHANGE = "EndedByChange"
+
+
 class ManagedType(ApiModel):
     """A kind that a dependent defines: a CustomResourceDefinition one kind, an APIService a version of a group."""
 
@@ -341,13 +354,13 @@ class RevisionPointer(ApiModel):
     """Digest of the revision in that Secret."""
     message: str | None = None
     """Why the manifests could not be stored."""
-    sourceRevision: str | None = None
-    """Source revision."""
 
 
 class Revision(RevisionPointer):
     """A revision that was ready."""
 
+    sourceRevision: str | None = None
+    """Source revision."""
     sameAs: tuple[int, ...] = ()
     """The revisions directly before this revision that had the same objects. They share this entry."""
     readyAt: datetime | None = None
@@ -528,6 +541,8 @@ class PassedRevision(GatedRevision):
 
     manifests: str
     """Short digest of its objects and Helm hooks."""
+    sourceRevision: str | None = None
+    """Source revision."""
     sourceDigest: str | None = None
     """Digest of the source."""
     inputSecrets: dict[str, str] | None = None
@@ -543,6 +558,8 @@ class WaitingRelease(ApiModel):
     """Its revision. Not set if the source cannot be rendered before another Component has released."""
     token: str | None = None
     """The value of the approve annotation that approves exactly this release."""
+    since: datetime | None = None
+    """When it got its present manifests."""
     needsApproval: bool = False
     """True until somebody has approved it, if the rules ask for that."""
     opensAt: datetime | None = None
@@ -578,6 +595,24 @@ class Gate(ApiModel):
     """Short digests of the values and files of the last releases, to which a parent's rollback may return."""
     convertedRevision: int | None = None
     """The revision that waited during an upgrade of the operator. It keeps the earlier rules, and so its approval."""
+
+
+class ApprovalRecord(ApiModel):
+    """An approval that the operator has accepted."""
+
+    revision: int | None = None
+    """The approved revision. Not set if the approval has loosened spec.release."""
+    sourceRevision: str | None = None
+    """Source revision."""
+    by: str | None = None
+    """The approver's user name. Not set for an unnamed approval."""
+    at: datetime
+    """When the operator first saw the approval."""
+    result: ApprovalResult
+    """Released, ReleasedOutsideWindow, ReleasedBeforeOther (before a parent or dependency) or LoosenedRules.
+
+    An unused approval has Waiting, EndedBySecret, EndedByRollback or EndedByChange, and the next one replaces it.
+    """
 
 
 class RequestedTests(ApiModel):
@@ -730,6 +765,8 @@ class ComponentStatus(ApiModel):
     """Set if spec.release holds releases back, or if the Component waits for the release of another one."""
     history: tuple[Revision, ...] = ()
     """The last revisions that became ready. The most recently used revision is last."""
+    approvals: tuple[ApprovalRecord, ...] = ()
+    """The last 20 approvals, also of revisions that never became ready. The most recent one is last."""
     rollbackRequest: str | None = None
     """Last handled value of the rollback annotation."""
     tests: RequestedTests | None = None

@@ -12,7 +12,14 @@ from tests.manifests.objects import schema_of
 from tests.manifests.structural import structural_errors
 
 CRDS = {crd["spec"]["names"]["kind"]: crd for crd in crds()}
-ONLY_CONVERTED = (("gate", "running"), ("gate", "waiting", "release"), ("operation", "storedHooks"))
+ONLY_CONVERTED = (
+    ("gate", "running"),
+    ("gate", "waiting", "release"),
+    ("gate", "convertedRevision"),
+    ("operation", "storedHooks"),
+    ("inventory", "standsFor"),
+    ("lastProcessingDigest",),
+)
 TABLE_HEADERS = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"}
 
 

@@ -170,6 +170,7 @@ class Gatekeeper:
         passed = PassedRevision(
             **dict(self._describe(desired, templates)),
             manifests=desired.operation.result.manifests,
+            sourceRevision=artifact.revision,
             sourceDigest=artifact.digest,
             inputSecrets=digest_input_secrets(self._component, self._inputs, desired) or None,
         )
@@ -285,9 +286,7 @@ class Gatekeeper:
         return with_gate_status(outcome, self._component, gate, obstacles or Obstacles(), self._approval)
 
     def _describe(self, desired: Desired, templates: _Templates) -> GatedRevision:
-        artifact = self._inputs.source.status.artifact or Artifact()
-        number = desired.operation.revision
-        return GatedRevision(revision=number, sourceRevision=artifact.revision, inputs=templates.digest)
+        return GatedRevision(revision=desired.operation.revision, inputs=templates.digest)
 
 
 def _place_of(revision: GatedRevision) -> dict[str, object]:

@@ -30,7 +30,7 @@ def with_gate_status(
     outcome = outcome.merge(StatusChanges(gate=gate))
     if not any(obstacles_with_rules):
         return outcome
-    source = gate.waiting.next.sourceRevision if gate.waiting and gate.waiting.next else None
+    source = component.status.lastAttemptedRevision if gate.waiting and gate.waiting.next else None
     message = sentences(
         describe_wait(_name_release(source), obstacles) if any(obstacles) else "",
         describe_secrets(gate.waiting.secrets if gate.waiting else ()),

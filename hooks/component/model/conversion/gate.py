@@ -35,7 +35,8 @@ def convert_gate(component: Raw) -> Raw:
     if passed:
         result = dig(passed, "operation", "result") or {}
         manifests = short_digest(result.get("objects"), result.get("hooks"))
-        gate["passed"] = _to_pointer(passed, manifests=manifests, sourceDigest=dig(passed, "source", "digest"))
+        source = {"sourceDigest": dig(passed, "source", "digest"), "sourceRevision": dig(passed, "source", "revision")}
+        gate["passed"] = _to_pointer(passed, manifests=manifests, **source)
     if following:
         gate["waiting"] = waiting | {"next": _to_pointer(following, inputSecrets=None)}
         gate["convertedRevision"] = dig(following, "operation", "revision")
@@ -45,5 +46,4 @@ def convert_gate(component: Raw) -> Raw:
 def _to_pointer(release: Raw, **fields: object) -> Raw:
     pointer = {name: release.get(name) for name in ("secret", "digest", "message", "inputs", "inputSecrets")}
     pointer["revision"] = dig(release, "operation", "revision")
-    pointer["sourceRevision"] = dig(release, "source", "revision")
     return {name: value for name, value in (pointer | fields).items() if value is not None}
