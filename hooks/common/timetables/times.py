@@ -20,6 +20,17 @@ _REFERENCE_TIME = datetime(2024, 1, 1, tzinfo=UTC)
 """Spans are measured from a fixed time, so that they do not change from pass to pass."""
 _SAMPLED_SPANS = 200
 _OFFSET = re.compile(r"(?i)(?:gmt|utc)? ?([-+])(\d\d?)(?::?00)?")
+_FIELD_RULES = {
+    "minute": "use a number from 0 to 59",
+    "hour": "use 0 to 23. A range must not wrap around, so write 22-2 as 22-23,0-2",
+    "day-of-month": "use days that the month has. A range must not wrap around, so write 28-3 as 28-31,1-3",
+    "month": "use 1 to 12, or JAN to DEC. A range must not wrap around, so write NOV-FEB as NOV-DEC,JAN-FEB",
+    "day-of-week": (
+        "use 0 to 6, or SUN to SAT. A range must not wrap around, so write SAT-SUN as SAT,SUN and FRI-MON as "
+        "FRI-SAT,SUN-MON"
+    ),
+}
+"""How to write each field, by its name in the library's errors."""
 
 
 class Timetable(NamedTuple):
@@ -73,7 +84,7 @@ def parse_timetable(expression: str, zone: str, place: str = "spec") -> Timetabl
         timetable.next_after(_REFERENCE_TIME)
     except CronSimError as error:
         field = str(error).removeprefix("Bad ")
-        step = "use minute, hour, day, month and day of the week"
+        step = _FIELD_RULES.get(field, "use minute, hour, day, month and day of the week")
         return f"{place}.schedule {expression!r} has an invalid {field}: {step}"
     except StopIteration:
         return f"{place}.schedule {expression!r} matches no date: correct its day or month"

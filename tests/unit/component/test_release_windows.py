@@ -76,6 +76,23 @@ def test_an_invalid_window_is_named(rules, fault):
     assert found.startswith(f"spec.release.windows[0].{fault}")
 
 
+@pytest.mark.parametrize(
+    ("schedule", "field", "wrong", "right"),
+    [
+        ("0 22 * * {}", "day-of-week", "SAT-SUN", "SAT,SUN"),
+        ("0 22 * * {}", "day-of-week", "FRI-MON", "FRI-SAT,SUN-MON"),
+        ("0 {} * * *", "hour", "22-2", "22-23,0-2"),
+        ("0 22 {} * *", "day-of-month", "28-3", "28-31,1-3"),
+        ("0 22 * {} *", "month", "NOV-FEB", "NOV-DEC,JAN-FEB"),
+    ],
+)
+def test_a_range_that_wraps_around_is_refused_with_a_valid_way_to_write_it(schedule, field, wrong, right):
+    [found] = window_faults(rules_of(schedule.format(wrong)))
+    assert f"has an invalid {field}: " in found
+    assert f"{wrong} as {right}" in found
+    assert list(window_faults(rules_of(schedule.format(right)))) == []
+
+
 def test_the_image_of_the_operator_has_the_time_zones():
     pins = (Path(hooks.__file__).parent.parent / "requirements/runtime-component.txt").read_text()
     assert {"cronsim", "tzdata"} <= {line.partition("==")[0] for line in pins.splitlines()}
