@@ -94,6 +94,15 @@ class Need(NamedTuple):
 ALL_PERMISSIONS = Need("*", "'*'", "'*'")
 
 
+class Prohibition(NamedTuple):
+    """A write that no permission allows, so it is refused for a cluster administrator too."""
+
+    condition: str
+    """A CEL expression without variables. It is evaluated for each write."""
+    refusal: str
+    """A template that continues the sentence that begins with the writer."""
+
+
 def changed_keys(part: str) -> str:
     """Returns an expression for the keys of the `labels` or `annotations` that a request adds or changes."""
     return (
@@ -113,7 +122,12 @@ def writes_of(group: str, resource: str, *, with_deletions: bool = False) -> Raw
 
 
 def access_policy(
-    name: str, rules: list[Raw], applies: str, variables: Mapping[str, str], max_needs: int = MAX_NEEDS
+    name: str,
+    rules: list[Raw],
+    applies: str,
+    variables: Mapping[str, str],
+    max_needs: int = MAX_NEEDS,
+    prohibition: Prohibition | None = None,
 ) -> list[Raw]:
     """Returns a policy and its binding. The last of the `variables` is `needs`.
 
@@ -125,8 +139,12 @@ def access_policy(
     validations = [
         {"expression": f"!({is_probe})", "message": probe_message(name)},
         {"expression": f"size(variables.needs) <= {max_needs}", "message": f"{too_many}: refer to fewer objects"},
-        *map(_check_need, range(max_needs)),
     ]
+    if prohibition:
+        applies = f"({prohibition.condition}) ||\n({applies})"
+        refusal = text(f"<variables.writer> {prohibition.refusal}")
+        validations.append({"expression": f"!({prohibition.condition})", "messageExpression": refusal})
+    validations += map(_check_need, range(max_needs))
     all_variables = _WRITER_VARIABLES | dict(variables) | {"refusals": _REFUSALS}
     spec = {
         "failurePolicy": "Fail",

@@ -63,6 +63,8 @@ class Row(NamedTuple):
     status: Object | None = None
     deletes: bool = False
     """An administrator has created the item, and the member deletes it."""
+    is_prohibited: bool = False
+    """No grant helps, and an administrator is refused too."""
 
 
 def cloud(kind: str, spec: Object, **metadata: Object) -> Object:
@@ -259,6 +261,7 @@ def component_rows(default_account: str, listed_url: str) -> Iterator[Row]:
     yield from _input_rows(listed_url)
     yield from _approval_rows()
     yield from _approver_rows()
+    yield from _approver_name_rows()
     yield from _many_annotations()
 
 
@@ -284,17 +287,21 @@ def _approval(value: str | None, **others: str | None) -> Object:
     return {"metadata": {"annotations": {APP_PREFIX + "approve": value, **others}}}
 
 
+def _claim_of_approval(manager: str, operation: str = "Update") -> Object:
+    """Returns the patch that makes this field manager the owner of the approval."""
+    fields = {"f:metadata": {"f:annotations": {f"f:{APP_PREFIX}approve": {}}}}
+    entry = {"manager": manager, "operation": operation, "apiVersion": f"{APPS}/v1alpha1", "fieldsType": "FieldsV1"}
+    return {"metadata": {"managedFields": [entry | {"fieldsV1": fields}]}}
+
+
 def _approval_rows() -> Iterator[Row]:
     refusal = "may not approve the releases of this Component"
     approved = component() | _approval("release:1")
-    yield Row("a new Component with an approval", approved, refusal)
+    yield Row("a new Component with an approval", approved, "")
     yield Row("an approval", component(), refusal, _approval("release:1"))
     yield Row("another approval", approved, refusal, _approval("release:2"))
     yield Row("an approval together with an edit", approved, refusal, _approval("now") | {"spec": {"path": "more"}})
-    fields = {"f:metadata": {"f:annotations": {f"f:{APP_PREFIX}approve": {}}}}
-    entry = {"manager": "me", "operation": "Update", "apiVersion": approved["apiVersion"], "fieldsType": "FieldsV1"}
-    claim = {"metadata": {"managedFields": [entry | {"fieldsV1": fields}]}}
-    yield Row("another field manager for an approval", approved, refusal, claim)
+    yield Row("another field manager for an approval", approved, refusal, _claim_of_approval("me"))
     yield Row("an edit beside an approval", approved, "", {"spec": {"path": "more"}})
     yield Row("an annotation beside an approval", approved, "", _approval("release:1", note="1"))
     usable = [{"name": f"usable-{number}"} for number in range(20)]
@@ -328,6 +335,38 @@ def _approver_rows() -> Iterator[Row]:
         yield Row(f"approver: {title}", plain, refusal, change)
         yield Row(f"approver: {title} with an approval", plain, refusal, merge_values(approval, change))
     yield Row("approver: an annotation in place of the approval", plain, refusal, _approval(None, other="1"))
+
+
+def _approver_name_rows() -> Iterator[Row]:
+    """A true name differs for each writer, so it has its own test in `test_access`."""
+    refusal, theirs = "may not write an approval in the name of another user", _approval("release:1,by:boss")
+    approved = component() | theirs
+    false_names = {
+        "another user's name": (component(), theirs),
+        "another token beside another user's name": (approved, _approval("release:2,by:boss")),
+        "the own name after another one": (component(), _approval("release:1,by:boss,by:member")),
+        "the own name with more text": (component(), _approval("release:1,by:member,now")),
+        "another field manager for another user's approval": (approved, _claim_of_approval("me")),
+        "the longest name": (component(), _approval("release:1,by:" + "a" * 250_000)),
+    }
+    for title, (item, patch) in false_names.items():
+        yield Row(f"approver: {title}", item, refusal, patch, is_prohibited=True)
+    yield Row("approver: an empty name", component(), "", _approval("release:1,by:"))
+    yield Row("approver: an unnamed approval in place of another user's", approved, "", _approval("release:1"))
+    yield Row("a new Component with another user's approval", approved, "")
+    yield Row("a deletion beside another user's approval", approved, "", deletes=True)
+    unrelated: dict[str, Object] = {
+        "an edit": {"spec": {"path": "more"}},
+        "an annotation": {"metadata": {"annotations": {APP_PREFIX + "undelete": "1"}}},
+        "a finalizer": {"metadata": {"finalizers": ["example.org/hold"]}},
+        "the label woken": {"metadata": {"labels": {APP_PREFIX + "woken": "1"}}},
+        "a withdrawal": _approval(None),
+        "a change to server-side apply": _claim_of_approval("kubectl", "Apply"),
+        "a field manager of the API server": _claim_of_approval("before-first-apply"),
+        "a reset of the field managers": {"metadata": {"managedFields": [{}]}},
+    }
+    for title, patch in unrelated.items():
+        yield Row(f"{title} beside another user's approval", approved, "", patch)
 
 
 def _many_annotations() -> Iterator[Row]:
@@ -540,7 +579,8 @@ async def check_table(
         rows = [await table.store(row) for row in found if table.serves(row)]
         assert [problem for row in rows if (problem := await table.find_problem(row))] == []
         for row in rows:
-            assert (response := await table.send(row)).is_success, f"{row.title}: {response.text}"
-            if row.refusal:
+            response = await table.send(row)
+            assert response.is_success != row.is_prohibited, f"{row.title}: {response.text}"
+            if row.refusal and not row.is_prohibited:
                 await table.check_grant(row)
     return len(rows), sum(bool(row.refusal) for row in rows)

@@ -10,8 +10,12 @@ from pathlib import Path
 import pytest
 
 from hooks.aruba.manifests import access as cloud_access
+from hooks.cli.connection.cluster import CommandClient
+from hooks.cli.connection.user_name import read_user_name
+from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
 from hooks.component.manifests.access import INPUTS_POLICY
+from hooks.component.model.names import APPROVE
 from hooks.component.names import ACCOUNT
 from hooks.manifests.access import probe_name
 from tests.e2e.access_installation import install
@@ -91,6 +95,25 @@ async def test_unusual_writers_and_the_setting_for_adoption(empty_cluster: Contr
         await shell.sh(refusal.partition("can run: ")[2])
         assert not (tmp_path / "interpreted").exists()
         await until(partial(is_accepted_from, table, project, user))
+
+
+async def test_an_approval_has_the_name_of_its_writer(empty_cluster: ControlPlane, tmp_path: Path) -> None:
+    shell = AdminShell(empty_cluster, tmp_path)
+    await install(shell, {}, {})
+    async with empty_cluster.client() as kube:
+        table = Table(shell, kube)
+        await table.set_up()
+        stored = await table.store(Row("approver: a name", component(), "", {"metadata": {}}))
+        administrator = await read_user_name(CommandClient(kube, SystemClock()))
+        assert administrator
+
+        def approval_by(name: str) -> Row:
+            return stored._replace(patch={"metadata": {"annotations": {APPROVE: f"release:1,by:{name}"}}})
+
+        for user in ("", "jane", "Doe, Jane", "jane,by:boss", f"system:serviceaccount:{HOME}:pipeline"):
+            await until(partial(is_accepted_from, table, approval_by(user or administrator), user))
+            refusal = (await table.send(approval_by("boss"), user)).json()["message"]
+            assert f"{user or administrator} may not write an approval in the name of another user" in refusal
 
 
 def without_one_rule(policy: Object) -> Iterator[tuple[str, Object]]:

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.tool_keys import SERVER_MANAGERS
+from hooks.component.model.gate import APPROVER_PREFIX
 from hooks.component.model.names import APPROVE, GROUP, PRIVILEGED_INPUT, WOKEN
 from hooks.component.model.resources import COMPONENT
 from hooks.component.sources.flux import FETCH_REQUEST
@@ -18,6 +19,7 @@ from hooks.manifests.access import (
     ALL_PERMISSIONS,
     GENERATION_CHANGES,
     Need,
+    Prohibition,
     access_policy,
     differs,
     match_condition,
@@ -66,7 +68,7 @@ def access_objects(*, default_account: str = "", http_sources: Sequence[str] = (
         ),
     }
     rules = [writes_of(GROUP, COMPONENT.plural, with_deletions=True)]
-    policy = access_policy(ACCESS_POLICY, rules, _needs_check(), variables, _MAX_SECRETS + 4)
+    policy = access_policy(ACCESS_POLICY, rules, _needs_check(), variables, _MAX_SECRETS + 4, _false_name())
     return [*policy, *_inputs_policy(default_account)]
 
 
@@ -189,9 +191,11 @@ def _changes_others(part: str, free_key: str) -> str:
 
 
 def _approves() -> str:
-    """Returns whether a write sets the approval, or gives it another field manager.
+    """Returns whether an update sets the approval, or gives it another field manager.
 
     The operator ignores an approval that was applied with a manifest, and whoever may patch can write `managedFields`.
+    A new Component may have any approval, as an export does. It approves nothing, because each token depends on the
+    UID, which the API server chooses.
     """
     managers, old_managers = (
         f"{version}.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'\n"
@@ -200,8 +204,19 @@ def _approves() -> str:
         for version in ("object", "oldObject")
     )
     has_new_manager = f"{managers}.exists(name, !(name in {json.dumps(SERVER_MANAGERS)} + {old_managers}))"
-    is_new = f"oldObject == null || object.{_APPROVAL} != oldObject.{_APPROVAL}"
-    return f"object.{_APPROVAL}.hasValue() && ({is_new}\n|| {has_new_manager})"
+    is_new = f"object.{_APPROVAL} != oldObject.{_APPROVAL}"
+    return f"oldObject != null && object.{_APPROVAL}.hasValue()\n&& ({is_new}\n|| {has_new_manager})"
+
+
+def _false_name() -> Prohibition:
+    """As for `read_approval`, the name is all the text after the first prefix, and an empty one is no name."""
+    parts = f"object.{_APPROVAL}.orValue('').split('{APPROVER_PREFIX}', 2)"
+    names_another = f"[{parts}].exists(parts,\n  size(parts) == 2 && !(parts[1] in ['', request.userInfo.username]))"
+    refusal = (
+        f"may not write an approval in the name of another user. In the annotation {APPROVE}, replace the text after "
+        f"'{APPROVER_PREFIX}' with your own user name, or remove the annotation"
+    )
+    return Prohibition(f"object != null && {_approves()}\n&& {names_another}", refusal)
 
 
 def _approval_needs() -> str:
