@@ -196,6 +196,15 @@ spec:
   matchConditions:
   - expression: |-
       request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.access.core.cs.sap.com' ||
+      ((object != null && oldObject != null && object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue()
+      && (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
+      || object.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
+        && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:component-operator.cs.sap.com/approve'].hasValue())
+        .map(entry, entry.?manager.orValue('')).exists(name, !(name in ["ancient-changes", "before-first-apply"] + oldObject.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
+        && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:component-operator.cs.sap.com/approve'].hasValue())
+        .map(entry, entry.?manager.orValue('')))))
+      && [object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].orValue('').split(',by:', 2)].exists(parts,
+        size(parts) == 2 && !(parts[1] in ['', request.userInfo.username]))) ||
       (object == null ? !authorizer.group('*').resource('*').check('delete').allowed()
       : oldObject == null || object.metadata.generation != oldObject.metadata.generation
       || object.metadata.?annotations != oldObject.metadata.?annotations && (!(object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve'])
@@ -208,7 +217,8 @@ spec:
         || entries.exists(key, key != 'component-operator.cs.sap.com/woken' && object.metadata.?labels[?key] != oldObject.metadata.?labels[?key])))
       || object.metadata.?ownerReferences.orValue([]).exists(owner,
         !oldObject.metadata.?ownerReferences.orValue([]).exists(old, old.uid == owner.uid))
-      || (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && (oldObject == null || object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
+      || (oldObject != null && object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue()
+      && (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
       || object.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
         && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:component-operator.cs.sap.com/approve'].hasValue())
         .map(entry, entry.?manager.orValue('')).exists(name, !(name in ["ancient-changes", "before-first-apply"] + oldObject.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
@@ -216,7 +226,7 @@ spec:
         .map(entry, entry.?manager.orValue(''))))))
       || (object.metadata.?finalizers != oldObject.metadata.?finalizers && oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && !object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue()) ? !authorizer.group('*').resource('*').check('*').allowed()
       : object.metadata.?finalizers != oldObject.metadata.?finalizers ? !authorizer.group('core.cs.sap.com').resource('components').subresource('status').namespace(request.namespace).check('update').allowed()
-      : oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && !object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && !authorizer.group('core.cs.sap.com').resource('components').namespace(request.namespace).name(object.metadata.name).check('approve').allowed())
+      : oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && !object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && !authorizer.group('core.cs.sap.com').resource('components').namespace(request.namespace).name(object.metadata.name).check('approve').allowed()))
     name: needs-a-check
   matchConstraints:
     resourceRules:
@@ -238,6 +248,20 @@ spec:
   - expression: size(variables.needs) <= 24
     message: 'this object needs more than 24 permissions, which only a cluster administrator
       can write: refer to fewer objects'
+    reason: Forbidden
+  - expression: |-
+      !(object != null && oldObject != null && object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue()
+      && (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
+      || object.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
+        && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:component-operator.cs.sap.com/approve'].hasValue())
+        .map(entry, entry.?manager.orValue('')).exists(name, !(name in ["ancient-changes", "before-first-apply"] + oldObject.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
+        && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:component-operator.cs.sap.com/approve'].hasValue())
+        .map(entry, entry.?manager.orValue('')))))
+      && [object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].orValue('').split(',by:', 2)].exists(parts,
+        size(parts) == 2 && !(parts[1] in ['', request.userInfo.username])))
+    messageExpression: variables.writer + " may not write an approval in the name
+      of another user. In the annotation component-operator.cs.sap.com/approve, replace
+      the text after ',by:' with your own user name, or remove the annotation"
     reason: Forbidden
   - expression: |-
       size(variables.needs) <= 0 || [variables.needs[0]].all(need,
@@ -458,7 +482,8 @@ spec:
       })
     name: secretNeeds
   - expression: |-
-      object != null && object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && (oldObject == null || object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
+      object != null && oldObject != null && object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue()
+      && (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
       || object.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
         && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:component-operator.cs.sap.com/approve'].hasValue())
         .map(entry, entry.?manager.orValue('')).exists(name, !(name in ["ancient-changes", "before-first-apply"] + oldObject.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
