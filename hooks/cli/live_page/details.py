@@ -3,6 +3,7 @@
 Apart from the facts, nothing here has the value of a field.
 """
 
+from hooks.cli.components.approval_history import describe_approvals
 from hooks.cli.components.live_edits import LiveEdits
 from hooks.cli.components.revisions import current_revision, list_revisions, require_history
 from hooks.cli.diagnosis.diagnosis import Diagnosis
@@ -112,7 +113,9 @@ def _history_section(raw: Raw) -> Raw:
             "revision": entry.revision,
             "readyAt": entry.readyAt and format_time(entry.readyAt),
             "inUse": entry is current,
-            "description": "; ".join(filter(None, (entry.sourceRevision, entry.chart, entry.changes))),
+            "description": "; ".join(
+                filter(None, (entry.sourceRevision, entry.chart, describe_approvals(component, entry), entry.changes))
+            ),
         }
         for entry in reversed(list_revisions(component))
     ]
