@@ -175,17 +175,39 @@ async def test_a_running_delete_hook_is_stopped_and_runs_in_the_next_deletion(us
     assert runs.take_started() == ["cleanup"]
 
 
-async def test_undelete_refuses_before_its_first_write() -> None:
+async def test_without_a_permission_the_deletion_stays_paused_until_the_next_run() -> None:
     async with app_required_by_another_component() as (user, runs, kubectl):
-        await begin_deletion(user, runs)
-        before = await user.live("Component", "app")
+        secret = await begin_deletion(user, runs)
         for path in ("/status", "/secrets"):
-            kubectl.forbidden = (path,)  # a request whose path contains this text gets a 403
+            kubectl.read_only = (path,)  # a write whose path contains this text gets a 403
             with pytest.raises(CommandError, match="not you"):  # the message of that 403
                 await kubectl("component undelete app")
-        assert await user.live("Component", "app") == before
+        await user.delete_and_wait("Component", "user")  # only the pause holds the deletion back now
+        await asyncio.sleep(600)
+        kubectl.read_only = ()
+        await kubectl("component undelete app")
+        await assert_restored_unchanged(user, runs, secret)
 
-        kubectl.forbidden, team = (), component("team", sourceRef={"blueprint": {"name": "none"}})
+
+async def test_a_deletion_continues_after_a_pause_that_has_stopped_its_hook(user, runs) -> None:
+    kubectl = Commands(user)
+    kubectl.read_only = ("/status",)
+    await user.apply(chart_blueprint(config_map("a"), hook_job("cleanup", "pre-delete", takes="30s")), component("app"))
+    await user.until_state("Ready", "app")
+    await user.delete("Component", "app")
+    await user.until_state("Deleting", "app", "has not finished")
+    with pytest.raises(CommandError, match="The deletion is paused"):
+        await kubectl("component undelete app")
+    await asyncio.sleep(60)
+    assert runs.killed == runs.take_started() == ["cleanup"]
+    await user.annotate("Component", "app", {UNDELETE: None})
+    await user.until_gone("Component", "app")
+    assert runs.take_started() == ["cleanup"]
+
+
+async def test_undelete_refuses_a_component_whose_namespace_is_being_deleted() -> None:
+    async with app_required_by_another_component() as (user, _, kubectl):
+        team = component("team", sourceRef={"blueprint": {"name": "none"}})
         team["metadata"] |= {"namespace": "team", **ADD_FINALIZER["metadata"]}
         await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team"}}, team)
         await asyncio.sleep(2)

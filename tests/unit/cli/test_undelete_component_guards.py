@@ -9,15 +9,25 @@ from base64 import b64encode
 import pytest
 
 from hooks.aruba.kinds import discover
+from hooks.aruba.model.annotations import MODE
 from hooks.aruba.model.keys import cloud_key
 from hooks.cli.commands.undelete.component_report import can_undelete
 from hooks.cli.commands.undelete.component_status import status_before_deletion
 from hooks.cli.commands.undelete.journal import UndeleteJournal
+from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.component.engine.conversion.hooks_secret import hooks_secret_name
 from hooks.component.model.component import read_component
 from hooks.component.model.digest import ONCE_DIGEST
-from hooks.component.model.names import HOOK_RUN, LOCAL, RECONCILE_AT, RESULT_FINALIZER, SAP_OPERATOR_NAME, UNDELETE
+from hooks.component.model.names import (
+    APPROVE,
+    HOOK_RUN,
+    LOCAL,
+    RECONCILE_AT,
+    RESULT_FINALIZER,
+    SAP_OPERATOR_NAME,
+    UNDELETE,
+)
 from tests.unit.cli.stored_cluster import CREATED_AT, DELETED_AT, DELETING, PVC, SERVER, owned_by, record
 from tests.unit.cli.undeleting import UndeleteCluster
 
@@ -116,10 +126,83 @@ async def test_a_component_that_is_not_being_deleted_is_not_changed(cluster):
 
 
 @pytest.mark.parametrize("refused", [CREATION, "/status", "PATCH .*/secrets", "GET .*/secrets", "POST .*/secrets"])
-async def test_a_missing_permission_is_found_before_the_first_write(cluster, refused):
+async def test_a_missing_permission_only_pauses_the_deletion(cluster, refused):
+    cluster.respond(f"{refused}|/selfsubjectreviews", 403)
+    await cluster.assert_fails(APP, "injected failure.* The deletion is paused")
+    assert cluster.writes == ["PATCH Component/app"]
+    assert UNDELETE in cluster.metadata("Component", "app")["annotations"]
+    assert cluster.saved_names() == []
+    cluster.end_faults()
+    assert await cluster.undelete(APP) == 0
+    assert status_of(cluster)["keyFingerprint"] == "original"
+
+
+async def advice_for_member(cluster, refused="/status", user="Doe, Jane"):
+    """Runs `undelete` as a user for whom these requests are forbidden, and returns the commands in the error."""
     cluster.respond(refused, 403)
-    await cluster.assert_fails(APP, "injected failure")
-    assert cluster.writes == []
+    cluster.respond("/selfsubjectreviews", 201, {"status": {"userInfo": {"username": user}}})
+    with pytest.raises(CommandError) as raised:
+        await cluster.undelete(APP)
+    return [advice.command_line for advice in raised.value.message.advice]
+
+
+def continuation_of(name):
+    return f"kubectl annotate component.core.cs.sap.com/{name} -n default {UNDELETE}-"
+
+
+async def test_without_the_permission_for_the_status_all_dependents_are_paused_and_the_grant_is_named(cluster):
+    add_hook(cluster)
+    hooks = status_of(cluster)["inventory"]
+    set_status(cluster, inventory=[*hooks, deleted_record("Component", "child")])
+    cluster.add_deleted("Component", "child", owned_by("app"), status={"inventory": [deleted_record("VPC", "net")]})
+    cluster.add_deleted("VPC", "net", owned_by("child"))
+    assert await advice_for_member(cluster) == [
+        (
+            "kubectl -n default create role undelete-app-by-Doe-Jane --verb=patch "
+            "--resource=components.core.cs.sap.com/status --resource-name=app --resource-name=child && "
+            "kubectl -n default create rolebinding undelete-app-by-Doe-Jane --role=undelete-app-by-Doe-Jane "
+            "'--user=Doe, Jane'"
+        ),
+        continuation_of("app"),
+        continuation_of("child"),
+    ]
+    assert UNDELETE in cluster.metadata("Component", "child")["annotations"]
+    assert cluster.metadata("VPC", "net")["annotations"][MODE] == "observe"
+    assert cluster.is_deleting("Job", "hook")
+
+    cluster.end_faults()
+    assert await cluster.undelete(APP) == 0
+    assert not cluster.is_deleting("Component", "child")
+    assert not cluster.is_deleting("VPC", "net")
+    assert MODE not in cluster.metadata("VPC", "net")["annotations"]
+
+
+async def test_a_dependent_that_cannot_be_paused_is_named_and_the_others_are_paused(cluster, capsys):
+    add_hook(cluster)
+    hooks = status_of(cluster)["inventory"]
+    set_status(cluster, inventory=[*hooks, deleted_record("VPC", "net"), deleted_record("Component", "child")])
+    cluster.add_deleted("VPC", "net", owned_by("app"))
+    cluster.add_deleted("Component", "child", owned_by("app"))
+    assert continuation_of("child") in await advice_for_member(cluster, "/status|PATCH .*/vpcs|DELETE")
+    printed = capsys.readouterr().out
+    assert "THE DELETION OF VPC default/net MAY CONTINUE" in printed
+    assert "A DELETE HOOK MAY CONTINUE" in printed
+
+
+@pytest.mark.parametrize(("refused", "user"), [(CREATION, "jane"), ("/status", "")])
+async def test_the_grant_is_named_only_for_the_status_and_a_known_user(cluster, refused, user):
+    assert await advice_for_member(cluster, refused, user) == [continuation_of("app")]
+
+
+async def test_a_refused_pause_is_not_reported_as_a_pause(cluster):
+    cluster.respond("PATCH", 403)
+    await cluster.assert_fails(APP, "^cannot change Component default/app(?!.*paused)")
+
+
+async def test_an_approval_with_which_a_tool_has_created_the_component_is_removed(cluster):
+    cluster.before(CREATION, lambda: create_by_tool(cluster, {"annotations": {APPROVE: "release:old,by:boss"}}))
+    assert await cluster.undelete(APP) == 0
+    assert cluster.metadata("Component", "app")["annotations"] == {}
 
 
 async def test_a_component_is_refused_only_while_its_namespace_is_being_deleted(cluster):

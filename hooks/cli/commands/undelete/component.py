@@ -2,6 +2,7 @@
 
 1. The annotation `undelete` pauses the deletion. Passes do not overlap, so nothing is deleted once the status shows it.
 2. The command says what the deletion has done already (`component_report`), and saves the Component in the journal.
+   If the user may not replace the Component, the command ends here, and leaves it paused (`missing_permission`).
 3. A new Component replaces it, also paused, and gets its status (`component_status`) and Secrets (`component_secrets`).
 4. Dependents whose deletion has begun are undeleted too, and the annotation is removed.
 
@@ -17,8 +18,16 @@ from hooks.cli.commands.undelete.cloud import undelete_cloud_object
 from hooks.cli.commands.undelete.component_report import can_undelete, report_deletion, report_late_losses
 from hooks.cli.commands.undelete.delete_hooks import stop_delete_hooks
 from hooks.cli.commands.undelete.journal import UndeleteJournal
+from hooks.cli.commands.undelete.missing_permission import DeletionPauser, advise_after_refusal
 from hooks.cli.commands.undelete.pause_deletion import check_not_deleted_again
-from hooks.cli.commands.undelete.replace_component import check_replaceable, pause, replace_component, resume
+from hooks.cli.commands.undelete.replace_component import (
+    check_replaceable,
+    replace_component,
+    request_pause,
+    resume,
+    wait_for_pause,
+)
+from hooks.cli.commands.undelete.requests import RefusedError
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.component_lookup import require_component
 from hooks.cli.objects.deleters import find_pruner, is_namespace_deleting
@@ -33,6 +42,8 @@ from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import capitalize
 from hooks.component.model.names import UNDELETE
 from hooks.component.model.status import Reason
+
+_PAUSED = f"The deletion is paused while the Component has the annotation {UNDELETE}. Run the command again to finish"
 
 
 async def undelete_component(objects: ObjectClient, journal: UndeleteJournal, key: Key) -> bool:
@@ -63,16 +74,24 @@ async def _start(objects: ObjectClient, journal: UndeleteJournal, target: Object
             "Save the data that you need, and apply the Component again when the Namespace is gone"
         )
     await check_not_deleted_again(objects, target)
-    await check_replaceable(objects, target)
+    require_component(target.raw)  # an unreadable status is refused before the first write
+    await request_pause(objects, target)
     try:
-        if (old := await pause(objects, target)) is None:
+        if (old := await wait_for_pause(objects, target)) is None:
             print_message(capitalize(_too_late_message(target.key)))
             return False
         report = await report_deletion(objects, old)
-        file = journal.save([old], next(iter(journal.find(objects.catalog, old.key)), None))
     except CommandError as error:
-        paused = f"The deletion is paused while the Component has the annotation {UNDELETE}"
-        raise error.followed_by(f"{paused}. Run the command again to finish") from None
+        raise error.followed_by(_PAUSED) from None
+    try:
+        await check_replaceable(objects, old)
+        file = journal.save([old], next(iter(journal.find(objects.catalog, old.key)), None))
+    except RefusedError as error:
+        pauser = DeletionPauser(objects)
+        await pauser.pause_below(old, report)
+        raise await advise_after_refusal(objects, error, list(pauser.components.values())) from None
+    except CommandError as error:
+        raise error.followed_by(_PAUSED) from None
     return await _finish(objects, journal, file, old, report.data_at_risk) and report.is_intact
 
 

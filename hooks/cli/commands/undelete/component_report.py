@@ -41,8 +41,12 @@ _UNKNOWN = "Possibly deleted, and then created again without any data; they cann
 class DeletionReport(NamedTuple):
     is_intact: bool
     """False if data is lost, or is about to be."""
-    data_at_risk: list[Key]
-    """The dependents with data that are being deleted, and that can be undeleted unless their deletion ends first."""
+    deleting: list[Key]
+    """The dependents that are being deleted, and that can be undeleted unless their deletion ends first."""
+
+    @property
+    def data_at_risk(self) -> list[Key]:
+        return [key for key in self.deleting if default_kinds()[key[:2]].data]
 
 
 def can_undelete(objects: ObjectClient, key: Key) -> bool:
@@ -55,13 +59,13 @@ async def report_deletion(objects: ObjectClient, old: ObjectView) -> DeletionRep
     before = require_component(old.raw | {"status": status_before_deletion(component)})
     untouched = {item.key for item in component.status.inventory if item.is_needed}
     groups: dict[str, list[str]] = defaultdict(list)
-    data_at_risk = []
+    deleting = []
     for item in before.status.inventory:
         if item.is_needed and item.key not in untouched and item.phase is not Phase.COMPLETED:
             fate = await _fate_of(reader, component, item)
             groups[fate].append(str(item.key))
-            if fate == _UNDELETED and default_kinds()[item.key[:2]].data:
-                data_at_risk.append(item.key)
+            if fate == _UNDELETED:
+                deleting.append(item.key)
     groups["These delete hooks have started. They are stopped, but what they have done remains"] += (
         str(item.key) for item in started_delete_hooks(component)
     )
@@ -73,7 +77,7 @@ async def report_deletion(objects: ObjectClient, old: ObjectView) -> DeletionRep
         _print_group(title, names)
     await _note_sources(reader, old)
     is_intact = not (groups[_LOST] or groups[_LOSING])
-    return DeletionReport(is_intact, data_at_risk)
+    return DeletionReport(is_intact, deleting)
 
 
 async def report_late_losses(objects: ObjectClient, data_at_risk: Iterable[Key]) -> bool:

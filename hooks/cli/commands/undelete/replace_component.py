@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from hooks.cli.commands.undelete.component_secrets import hand_over_secrets, release_secrets
 from hooks.cli.commands.undelete.component_status import status_before_deletion
-from hooks.cli.commands.undelete.requests import write
+from hooks.cli.commands.undelete.requests import RefusedError, write
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.component_lookup import require_component
 from hooks.cli.objects.inventory import inventory_of, source_of
@@ -26,16 +26,31 @@ SOURCE_TIMEOUT = 15
 """Seconds for which the deletion of the source is awaited. A Blueprint checks its users every ten seconds."""
 
 
+class StatusRefusedError(RefusedError):
+    """The user may not write the status of the Component, which the roles `edit` and `admin` do not allow."""
+
+
 async def check_replaceable(objects: ObjectClient, old: ObjectView) -> None:
     """Checks with dry runs that RBAC, schema and admission allow each step."""
     await _create(objects, old, dry_run=True)
-    await _write_status(objects, old, old.raw.get("status") or {}, dry_run=True)
+    try:
+        await _write_status(objects, old, old.raw.get("status") or {}, dry_run=True)
+    except RefusedError as error:
+        raise StatusRefusedError(error.message) from None
     await release_secrets(objects.cluster, require_component(old.raw), dry_run=True)
 
 
 async def pause(objects: ObjectClient, obj: ObjectView) -> ObjectView | None:
     """Returns the Component once the operator has stopped working on it, or None if it is gone."""
+    await request_pause(objects, obj)
+    return await wait_for_pause(objects, obj)
+
+
+async def request_pause(objects: ObjectClient, obj: ObjectView) -> None:
     await objects.annotate(obj, {UNDELETE: format_precise(objects.cluster.clock.now())})
+
+
+async def wait_for_pause(objects: ObjectClient, obj: ObjectView) -> ObjectView | None:
     live = await objects.wait_until(obj.key, lambda live: live.uid != obj.uid or live.reason == Reason.UNDELETING)
     return live if live and live.uid == obj.uid else None
 
@@ -65,12 +80,16 @@ async def replace_component(objects: ObjectClient, old: ObjectView) -> ObjectVie
 
 
 async def resume(objects: ObjectClient, old: ObjectView, new: ObjectView) -> None:
-    """Ends the pause. With the earlier field managers, the next server-side apply has no conflict with this command."""
+    """Ends the pause. With the earlier field managers, the next server-side apply has no conflict with this command.
+
+    A tool may have created the Component with an old approval. The access policy would refuse to give that approval its
+    earlier field manager, so it is removed.
+    """
     managers = [entry for entry in old.raw["metadata"].get("managedFields") or () if not entry.get("subresource")]
 
     def resumed(live: ObjectView) -> Raw:
         is_copy = live.raw["spec"] == old.raw["spec"] and managers
-        metadata = {"annotations": {UNDELETE: None}} | ({"managedFields": managers} if is_copy else {})
+        metadata = {"annotations": {UNDELETE: None, APPROVE: None}} | ({"managedFields": managers} if is_copy else {})
         return metadata if UNDELETE in live.annotations else {}
 
     await objects.patch_metadata(new, resumed)
@@ -141,5 +160,5 @@ async def _write_status(objects: ObjectClient, obj: ObjectView, status: Raw, *, 
         {"op": "test", "path": "/metadata/uid", "value": obj.uid},
         {"op": "add", "path": "/status", "value": status},
     ]
-    path, purpose = f"{objects.path(obj.key)}/status", f"write the status of {obj.key}, which may need an administrator"
+    path, purpose = f"{objects.path(obj.key)}/status", f"write the status of {obj.key}"
     await write(objects.cluster, "PATCH", path, patch, purpose, dry_run=dry_run)
