@@ -1,4 +1,4 @@
-"""The history of a Component, for the commands `history`, `rollback` and `deploy`."""
+"""The stored revisions of a Component, for the commands `history`, `rollback`, `deploy` and `confirm`."""
 
 from base64 import b64decode
 from functools import partial
@@ -18,7 +18,7 @@ from hooks.component.model.revisions import find_revision, valid_entries
 from hooks.component.model.status import Revision, RevisionPointer
 from hooks.component.names import KEY_SECRET
 from hooks.component.settings import Settings
-from hooks.component.stored import StoredRevision
+from hooks.component.stored import StoredRevision, release_secret_name
 from hooks.kube.transport import path_of
 
 
@@ -47,6 +47,30 @@ def current_revision(component: Component) -> Revision | None:
     return find_revision(component.status.history, operation.rollback.to if operation.rollback else operation.revision)
 
 
+def locate_running(component: Component) -> list[RevisionPointer] | None:
+    """Returns the places of the revision that runs, or None before the first release.
+
+    The gate's copy comes first, because the release Secret also has the seeds of passwords, and so has fewer readers.
+    """
+    status = component.status
+    operation, passed = status.operation, status.gate.passed if status.gate else None
+    if passed and (operation is None or passed.revision > operation.revision):
+        return [passed]  # it has yet to begin, and runs before any other release
+    if operation is None or not operation.revision:
+        return None
+    if operation.rollback:
+        entry = current_revision(component)
+        return [entry] if entry else []
+    places: list[RevisionPointer] = []
+    manifests = operation.result.manifests if operation.result else None  # a lookup changes them within one revision
+    if passed and passed.revision == operation.revision and manifests in (None, passed.manifests):
+        places.append(passed)
+    if status.release and status.release.target and status.release.revision in (None, operation.revision):
+        name = release_secret_name(component.name)
+        places.append(RevisionPointer(revision=operation.revision, secret=name, digest=status.release.target))
+    return places
+
+
 async def read_revision(
     cluster: CommandClient, component: Component, pointer: RevisionPointer
 ) -> StoredRevision | Fault:
@@ -67,7 +91,8 @@ async def _read_key(cluster: CommandClient) -> bytes | None:
         found = await _get_secret(cluster, settings.namespace, KEY_SECRET)
     except RequestFailed as error:
         cause = "they concern other Namespaces, so they are encrypted with the operator's key"
-        raise FaultError(refused(f"{cause}: {error}")) from None
+        step = f"Opening them needs the permission to get the Secret {KEY_SECRET} in the operator's Namespace"
+        raise FaultError(refused(f"{cause}: {str(error).removesuffix('.')}. {step}")) from None
     return None if found is None else b64decode(dig(found, "data", "key") or "")
 
 

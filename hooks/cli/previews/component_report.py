@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
+from types import MappingProxyType
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import MOVED_FROM
@@ -16,7 +17,7 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.pruning.data_loss import DataLoss
-from hooks.component.model.diff import diff_lines
+from hooks.component.model.diff import NOTHING_KNOWN, KnownChanges, diff_lines
 from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.redaction import Redactor
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
@@ -31,15 +32,20 @@ def build_report(
     redactor: Redactor,
     edits: Mapping[Key, LiveEdits],
     direct_changes: Sequence[ObjectChange] = (),
+    *,
+    known: Mapping[Key, KnownChanges] = MappingProxyType({}),
 ) -> PlanReport:
-    """Describes the objects that the user applies and each Component, then the notes and the totals."""
+    """Describes the objects that the user applies and each Component, then the notes and the totals.
+
+    The text leaves out the `known` changes of each object, which another report shows. The data has them.
+    """
     remarks: list[Message | str] = [*notes, *(warning for plan in plans for warning in _warn_of_renames(plan))]
     remarks += _warn_of_moves(plans)
     with_edits = [(plan, edits.get(plan.name, LiveEdits())) for plan in plans]
     lines: list[Message | str] = [*_format_direct_changes(direct_changes, redactor)]
     for plan, found in with_edits:
         if plan.is_requested or _has_news(plan, found):
-            lines += _format_component(plan, found, redactor)
+            lines += _format_component(plan, found, redactor, known)
     lines += [prefixed("Note: ", note) for note in remarks]
     changes = [*direct_changes, *(change for plan in plans for change in plan.changes)]
     counts = Counter(change.verb for change in changes)
@@ -184,10 +190,10 @@ def _change_to_json(change: ObjectChange, redactor: Redactor) -> Raw:
     }
 
 
-def _diff(change: ObjectChange, redactor: Redactor) -> list[str]:
+def _diff(change: ObjectChange, redactor: Redactor, known: KnownChanges = NOTHING_KNOWN) -> list[str]:
     if not (change.before and change.after):
         return []
-    return list(diff_lines(change.before, change.after, redactor, change.hidden))
+    return list(diff_lines(change.before, change.after, redactor, change.hidden, known))
 
 
 def _redact(message: Message, redactor: Redactor) -> Message:
@@ -204,14 +210,16 @@ def _format_direct_changes(changes: Sequence[ObjectChange], redactor: Redactor) 
         yield ""
 
 
-def _format_component(plan: ComponentPlan, edits: LiveEdits, redactor: Redactor) -> Iterator[Message | str]:
+def _format_component(
+    plan: ComponentPlan, edits: LiveEdits, redactor: Redactor, known: Mapping[Key, KnownChanges]
+) -> Iterator[Message | str]:
     yield f"{plan.name}{plan.acting_as and ', '}{plan.acting_as}"
     yield from (prefixed("  Note: ", note) for note in _note_suspension(plan))
     ordered = sorted(plan.changes, key=lambda item: (item.wave, item.key.namespace, item.key.kind, item.key.name))
     for wave, changes in groupby(ordered, key=lambda item: item.wave):
         yield f"  {'Delete wave' if wave.deletes else 'Wave'} {wave.order}"
         for change in changes:
-            yield from _format_change(change, redactor)
+            yield from _format_change(change, redactor, known.get(change.key, NOTHING_KNOWN))
     if plan.unknown:
         yield prefixed("  Unknown: ", _redact(plan.unknown, redactor))
     elif not (ordered or plan.obstacles or plan.is_suspended or plan.is_leaving):
@@ -227,8 +235,8 @@ def _format_component(plan: ComponentPlan, edits: LiveEdits, redactor: Redactor)
     yield ""
 
 
-def _format_change(change: ObjectChange, redactor: Redactor) -> Iterator[str]:
+def _format_change(change: ObjectChange, redactor: Redactor, known: KnownChanges = NOTHING_KNOWN) -> Iterator[str]:
     texts = [*change.remarks, "only after a resume"] if change.after_resume else change.remarks
     remarks = f"  ({'; '.join(texts)})" if texts else ""
     yield f"    {change.verb:<9}  {change.key}{remarks}"
-    yield from (_DIFF_INDENT + line for line in _diff(change, redactor))
+    yield from (_DIFF_INDENT + line for line in _diff(change, redactor, known))

@@ -2,8 +2,9 @@
 
 import json
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from difflib import SequenceMatcher
+from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from hooks.common.kube_types.objects import Raw
@@ -27,6 +28,9 @@ class HiddenFields(NamedTuple):
 
 
 NOTHING_HIDDEN = HiddenFields()
+KnownChanges = Mapping[str, tuple[Any, Any]]
+"""The old and the new value of fields, by their path. None stands for a missing value."""
+NOTHING_KNOWN: KnownChanges = MappingProxyType({})
 
 
 def comparable_content(obj: Raw) -> Raw:
@@ -43,9 +47,20 @@ def _is_bookkeeping(name: str) -> bool:
     return name in _BOOKKEEPING_KEYS or name.startswith(WAKE_LABELS)
 
 
-def diff_lines(before: Raw, after: Raw, redactor: Redactor, hidden: HiddenFields = NOTHING_HIDDEN) -> Iterator[str]:
-    """Yields lines that begin with + for a new field, - for a removed one, and ~ for a changed one."""
+def diff_lines(
+    before: Raw,
+    after: Raw,
+    redactor: Redactor,
+    hidden: HiddenFields = NOTHING_HIDDEN,
+    known: KnownChanges = NOTHING_KNOWN,
+) -> Iterator[str]:
+    """Yields lines that begin with + for a new field, - for a removed one, and ~ for a changed one.
+
+    It leaves out the changes that are `known`, because the reader has seen them already.
+    """
     for field, old, new in differences(comparable_content(before), comparable_content(after)):
+        if known.get(field) == (old, new):
+            continue
         path = mask_path(field, redactor, hidden)
         sign = "+" if old is None else "-" if new is None else "~"
         old_side, new_side = (_Side(fields, field, redactor) for fields in hidden)
@@ -60,9 +75,17 @@ def diff_lines(before: Raw, after: Raw, redactor: Redactor, hidden: HiddenFields
             new_text = new_side.format(new)
             # Treat the old value as secret if the new value is, even if no Secret contains it any more.
             old_text = REDACTED if REDACTED in new_text else old_side.format(old)
-            line = f"~ {path}: {old_text} → {new_text}"
-            fits = len(line) <= _MAX_LINE_LENGTH
-            yield from ([line] if fits else [f"~ {path}:", f"    - {old_text}", f"    + {new_text}"])
+            yield from format_replacement(path, old_text, new_text)
+
+
+def format_replacement(path: str, old_text: str, new_text: str) -> list[str]:
+    line = f"~ {path}: {old_text} → {new_text}"
+    return [line] if len(line) <= _MAX_LINE_LENGTH else [f"~ {path}:", f"    - {old_text}", f"    + {new_text}"]
+
+
+def quote_if_ambiguous(text: str) -> str:
+    """Quotes a string that is empty, looks like another type, or has blanks at one of its ends."""
+    return f'"{text}"' if re.fullmatch(r"|true|false|null|\{\}|\[\]|[-\d.]+|\s.*|.*\s", text) else text
 
 
 def mask_path(field: str, redactor: Redactor, hidden: HiddenFields) -> str:
@@ -94,8 +117,7 @@ class _Side(NamedTuple):
         if isinstance(value, list) and self.fields.covers(self.path):
             return _truncate(json.dumps(list(map(self.mask, parts_of(value))), ensure_ascii=False))
         text = self.mask(value if isinstance(value, str) else json.dumps(value, ensure_ascii=False))
-        ambiguous = isinstance(value, str) and re.fullmatch(r"|true|false|[-\d.]+|\s.*|.*\s", text)
-        return _truncate(f'"{text}"' if ambiguous else text)
+        return _truncate(quote_if_ambiguous(text) if isinstance(value, str) else text)
 
 
 def _diff_text(old: str, new: str, old_side: _Side, new_side: _Side) -> Iterator[str]:

@@ -42,9 +42,11 @@ async def test_after_a_rollback_a_short_plan_shows_that_the_rejected_change_come
         await asyncio.sleep(30)
         with inject(pipeline.cluster.net, KUBE, respond_with_status(403, "Forbidden"), matching(path=forbidden)):
             output = " ".join((await approve(pipeline, answer="--dry-run", wait=0)).split())
-        assert "update ConfigMap default/a: data.text update ConfigMap default/b: data.text" in output, output
+        names = "update ConfigMap default/a: data.text update ConfigMap default/b: data.text"
+        values = 'default/a ~ data.text: "1" → bad changed ConfigMap default/b ~ data.text: "1" → "2"'
+        assert (names if forbidden == "/secrets" else values) in output, output
         assert "the rejected changes come back" in output
-        assert ("those of the release that was rolled back" in output) == (forbidden == "/configmaps")
+        assert ("- component-history-" in output) == (forbidden == "/secrets")
 
 
 async def test_an_automatic_rollback_does_not_wait_although_another_release_does():
