@@ -28,11 +28,12 @@ from hooks.component.model.dependencies import (
     is_ready,
     unmet_reason,
 )
+from hooks.component.model.gate import waits_at_gate
 from hooks.component.model.keys import component_key_of, has_valid_name
 from hooks.component.model.messages import join_messages
 from hooks.component.model.names import HAS_DEPENDERS
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Artifact
+from hooks.component.model.status import Artifact, Reason
 
 MAX_SINGLE_READS = 30
 """Indirect dependencies that a pass reads one by one. Beyond that, it lists all Components."""
@@ -192,7 +193,11 @@ def check_dependencies(component: Component, live: LiveDependencies, artifact: A
     if not unmet:
         return None
     all_exist = all(raw and not raw["metadata"].get("deletionTimestamp") for raw in live.values())
-    return retrying(join_messages(unmet), component.retry_after).merge(Progress(waits_for_dependencies=all_exist))
+    outcome = retrying(join_messages(unmet), component.retry_after).merge(Progress(waits_for_dependencies=all_exist))
+    awaited = (live[wait.objects[0]] for wait in unmet)
+    if all(raw and waits_at_gate(raw) and not (is_ready(raw) or has_failed(raw)) for raw in awaited):
+        return outcome._replace(reason=Reason.WAITING_FOR_RELEASE).without_timeout()
+    return outcome
 
 
 def _describe_cycle(cycle: list[Key]) -> str:

@@ -167,7 +167,7 @@ async def trim_history(component: Component, result: Outcome, ports: Ports) -> O
 
 async def delete_revisions(component: Component, release: Release, ports: Ports) -> None:
     """Deletes the Secrets of the gate and of the history. Most Components have none, and need no request."""
-    if component.has_gate:
+    if component.has_gate or component.status.gate:
         await ports.revisions.clear_gate(component)
     target = component.status.release and component.status.release.target
     is_large = len(read_part(release.secret, target or "")) > MAX_SHARING_BYTES

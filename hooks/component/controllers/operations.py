@@ -14,9 +14,8 @@ from hooks.component.controllers.dependencies import LiveDependencies, check_dep
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.own_objects import needs_polling
 from hooks.component.controllers.desired.passwords import Question
-from hooks.component.controllers.desired.revision import Desired
 from hooks.component.controllers.desired.state import render_or_ask
-from hooks.component.controllers.gate.gatekeeper import Gatekeeper
+from hooks.component.controllers.gate.gatekeeper import Gatekeeper, Rendered
 from hooks.component.controllers.handover.offers import check_handed_over
 from hooks.component.controllers.parents import has_waited_long, wait_for_parent, wake_parent_after_handover
 from hooks.component.controllers.ports import PassContext, Ports
@@ -145,7 +144,7 @@ async def _run(context: PassContext, work: Coroutine[Any, Any, WorkResult]) -> W
 
 async def _render_and_apply(context: PassContext, inputs: Inputs, holder: Key | None) -> Outcome:
     component = context.component
-    rendered: Desired | Question | Fault
+    rendered: Rendered
     if component.fault:
         rendered = refused(component.fault)
     else:
@@ -155,13 +154,15 @@ async def _render_and_apply(context: PassContext, inputs: Inputs, holder: Key | 
             rendered = error.fault
         except RequestRefused as error:
             return not_permitted(error.failure, component.namespace)
-    apply = partial(_apply_render, context, rendered, inputs)
+    apply = partial(_apply_render, context, inputs)
     if not (component.has_gate or component.status.gate or holder):
-        return await apply()
-    return await Gatekeeper(context, inputs, holder).run(rendered, apply)
+        outcome = await apply(rendered)
+        if not outcome.progress.waits_for_giver:
+            return outcome
+    return await Gatekeeper(context, inputs, holder, apply).run(rendered)
 
 
-async def _apply_render(context: PassContext, desired: Desired | Question | Fault, inputs: Inputs) -> Outcome:
+async def _apply_render(context: PassContext, inputs: Inputs, desired: Rendered) -> Outcome:
     component = context.component
     # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
     handled = StatusChanges(handled_rollback=component.annotations.get(ROLLBACK, ""))

@@ -21,10 +21,11 @@ failed request is a `RequestFailed`: `backoff` retries a temporary failure, and 
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed
-from hooks.component.controllers.consents import withdraw_consents
+from hooks.component.controllers.consents import remove_used_approval, withdraw_consents
 from hooks.component.controllers.deletion.finalize import delete_component
 from hooks.component.controllers.dependencies import LiveDependencies, Subscribe, check_dependencies
 from hooks.component.controllers.desired.inputs import Inputs, fetch_inputs
+from hooks.component.controllers.gate.stored import clear_ended_gate
 from hooks.component.controllers.history import trim_history
 from hooks.component.controllers.operations import hand_over, install_or_upgrade, repair, restore, roll_back, wait
 from hooks.component.controllers.parents import explain_dropped
@@ -65,6 +66,8 @@ async def reconcile_component(
         return await delete_component(_with_settings(component, ports), ports)
     outcome = await apply_component(component, ports, subscribe)
     await withdraw_consents(component, outcome, ports)
+    await remove_used_approval(component, outcome, ports)
+    await clear_ended_gate(component, outcome, ports)
     return with_reported_state(await trim_history(component, outcome, ports))
 
 

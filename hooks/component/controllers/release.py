@@ -62,7 +62,7 @@ async def roll_out(context: PassContext, desired: Desired, read_takers: ReadTake
     target, ports = context.target, context.ports
     component = context.component._replace(is_chart=desired.rendered.crds is not None)
     ports.note_manifests(desired.prepare_stored)
-    offers = OfferReader(component, ports)
+    offers = OfferReader(component, ports, desired.operation.revision)
     created: set[Key] = set()
     rollout = Rollout(
         target.client,
@@ -83,6 +83,7 @@ async def roll_out(context: PassContext, desired: Desired, read_takers: ReadTake
         await offers.wake_givers()  # objects may have been taken over before the failure
         raise
     await offers.wake_givers()
+    outcome = outcome.merge(Progress(waits_for_giver=any(offers.gated) and not ports.client.is_preview))
     outcome = outcome.with_sentences(after=describe_warnings(desired.rendered.warnings))
     if (inventory := outcome.changes.inventory) is None:
         return outcome
@@ -220,11 +221,11 @@ async def ask_about_values(context: PassContext, question: Question) -> Outcome:
     """Takes over what other Components offer, and then asks. An offer would end long before anybody answers."""
     component, _, target, ports = context
     if operation := component.status.operation:
-        offers = OfferReader(component, ports)
+        offers = OfferReader(component, ports, component.status.revision or 1)
         rollout = Rollout(target.client, ports.kube, operation.version, read_offers=offers.read)
         plan = await rollout.take_offers(component, question.objects)
         await offers.wake_givers()
-        if not plan.done:
+        if not (plan.done or any(offers.gated)):
             return rollout_outcome(plan).merge(StatusChanges(location=target.location))
     return not_started(question.fault)
 

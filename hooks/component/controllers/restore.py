@@ -30,7 +30,7 @@ from hooks.component.model.owners import OwnerId, is_owned_by, owner_id
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT, WORKLOAD_KINDS
 from hooks.component.model.revisions import find_revision
-from hooks.component.model.status import Item, OperationStage, OperationType, Phase, Revision
+from hooks.component.model.status import Gate, Item, OperationStage, OperationType, Phase, Revision
 from hooks.component.stored.release import ReleaseRecord, read_items, release_secret_name
 from hooks.component.stored.revision import find_revision_key
 
@@ -76,8 +76,9 @@ async def restore_status(context: PassContext) -> Outcome:
     history = await _restore_history(context, record, is_signed=is_signed)
     rollback = record.operation.rollback
     continues = is_installed or bool(rollback and find_revision(history, rollback.to))
-    # A new installation must not reuse the numbers of the history.
-    revision = max([record.revision, *(entry.revision for entry in history)]) if continues or history else None
+    # A new installation must not reuse the numbers of the history, or of approved revisions.
+    has_numbers = continues or history or (is_signed and record.approvals)
+    revision = max([record.revision, *(entry.revision for entry in history)]) if has_numbers else None
     fields = {
         "createdAt": format_time(record.created or ports.clock.now()),
         "revision": revision,
@@ -90,6 +91,8 @@ async def restore_status(context: PassContext) -> Outcome:
         operation=record.operation if continues else None,
         release=record.release if continues and is_signed else None,
         history=history,
+        gate=Gate(rules=record.rules) if is_signed else None,
+        approvals=record.approvals if is_signed else None,
         handled_rollback=component.annotations.get(ROLLBACK, ""),
         fields=fields,
     )

@@ -37,7 +37,7 @@ async def read_running(context: PassContext) -> StoredRevision | None:
     if operation.rollback:
         return await find(find_revision(component.status.history, operation.rollback.to))
     target = point_at(component, stored.target)
-    passed = component.status.gate and component.status.gate.passed
+    passed = component.gate.passed
     copy = passed if passed and passed.revision == operation.revision else None
     if stored.revision == operation.revision:
         return await find(target, copy)
@@ -47,10 +47,11 @@ async def read_running(context: PassContext) -> StoredRevision | None:
 
 
 async def roll_out_stored(
-    context: PassContext, operation: Operation, revision: StoredRevision, source: FetchedSource
+    context: PassContext, operation: Operation, revision: StoredRevision, source: FetchedSource, *, is_rotated: bool
 ) -> Outcome:
     """Finishes, repairs and prunes. Other Components that may take the dropped objects have read `source`."""
-    outcome = await roll_out_with_takers(context, await _validate(context, operation, revision), source)
+    desired = await _validate(context, operation, revision)
+    outcome = await roll_out_with_takers(context, desired._replace(is_rotated=is_rotated), source)
     return await remediate(context, outcome)
 
 

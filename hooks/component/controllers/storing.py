@@ -18,6 +18,7 @@ from hooks.component.engine.decide.applying.records import build_record
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.digest import digest, short_digest
 from hooks.component.model.faults import FaultError
+from hooks.component.model.gate import is_used
 from hooks.component.model.policies import ReconcilePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.revisions import valid_entries
@@ -66,7 +67,7 @@ class ReleaseWriter:
     async def store(self, operation: Operation, begun: BegunOperation | None = None) -> Operation:
         """Returns the operation with which the pass continues. Raises `RequestFailed` if it must not continue."""
         self._begun, self._stored = begun, (operation, self.history)
-        if self._desired.is_held and self._desired.operation.stage is OperationStage.DONE:
+        if self._is_read_from_secret and self._desired.operation.stage is OperationStage.DONE:
             return operation
         try:
             if self._needs_hooks(operation):
@@ -90,6 +91,10 @@ class ReleaseWriter:
         if self._stored != (operation, history):
             with suppress(RequestFailed):
                 await self.store(operation, self._begun)
+
+    @property
+    def _is_read_from_secret(self) -> bool:
+        return self._desired.is_held and not self._desired.is_rotated
 
     def _needs_hooks(self, operation: Operation) -> bool:
         """Says whether a later pass cannot get the Helm hooks from a render: for a deletion, or because of lookups."""
@@ -143,6 +148,9 @@ class ReleaseWriter:
         lasting = _lasting_operation(operation)
         # Many revisions change nothing that is rendered, and are not worth a write.
         is_same = old is not None and (old.uid, old.operation) == (component.uid, lasting)
+        withholds_notes = bool(desired.rendered.notes) and not desired.revision.notes
+        if desired.is_held and old:
+            withholds_notes = old.withholds_notes
         return ReleaseRecord(
             uid=component.uid,
             cluster=await self._ports.kube.cluster_id(),
@@ -152,10 +160,12 @@ class ReleaseWriter:
             service=component.status.releaseService,
             fingerprint=desired.seed_fingerprint or component.status.keyFingerprint,
             operation=lasting,
-            withholds_notes=bool(desired.rendered.notes) and not desired.revision.notes,
+            withholds_notes=withholds_notes,
             looks_up_secrets=self._looks_up_secrets(operation),
             release=status,
             revisions=tuple(valid_entries(history)),
+            rules=component.gate.rules,
+            approvals=tuple(filter(is_used, component.status.approvals)),
             begun=self._begun,
         )
 
@@ -212,7 +222,7 @@ class ReleaseWriter:
     def _render(self) -> str:
         """Identifies the manifests. That costs little, because most objects have a digest of their own."""
         desired = self._desired
-        if desired.is_held and self._before.render and self._before.revision == desired.operation.revision:
+        if self._is_read_from_secret and self._before.render and self._before.revision == desired.operation.revision:
             return self._before.render
         hooks = desired.kept_hooks or desired.revision.parts.hooks
         return short_digest(sorted(map(_identify, desired.objects.values())), hooks, desired.stays_in_namespace)

@@ -23,6 +23,7 @@ from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.spec_limits import check_spec_limits
 from hooks.component.model.status import (
     ComponentStatus,
+    Gate,
     Item,
     ManagedType,
     Operation,
@@ -39,6 +40,7 @@ DEFAULT_HISTORY = 2
 """The running revision and the one before it. Nobody can turn a history on when the rollback is already needed."""
 MIN_INTERVAL = timedelta(seconds=1)
 """Shorter intervals would let one Component keep the operator busy."""
+_NO_GATE = Gate()
 
 
 class Component(NamedTuple):
@@ -117,9 +119,14 @@ class Component(NamedTuple):
         return bool(operation and (operation.rollback or (operation.parentRollback and self.parent_is_rolled_back)))
 
     @property
+    def gate(self) -> Gate:
+        """The stored state of the gate, which is empty without one."""
+        return self.status.gate or _NO_GATE
+
+    @property
     def has_gate(self) -> bool:
         """The spec has rules for releases, or their removal is not approved yet."""
-        return bool((self.spec and self.spec.release) or (self.status.gate and self.status.gate.rules))
+        return bool((self.spec and self.spec.release) or self.gate.rules)
 
     @property
     def has_only_invalid_window(self) -> bool:

@@ -2,21 +2,24 @@
 
 from typing import NamedTuple
 
+from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.confirmed_data import is_entry, is_list
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.common.kube_types.tool_keys import ARGO_MANAGERS, FLUX_KEPT_MANAGER, KEPT_MANAGER, SERVER_MANAGERS
 from hooks.common.text import one_line
 from hooks.common.times import format_time
 from hooks.component.model.advisor import split_tokens
 from hooks.component.model.conversion.gate import convert_gate
 from hooks.component.model.names import APPROVE, SAP_OPERATOR_NAME
-from hooks.component.model.status import ApprovalRecord, ApprovalResult, WaitingRelease
+from hooks.component.model.status import ApprovalRecord, ApprovalResult, Reason, WaitingRelease
 
 NOW = "now"
 """The word of an approval that passes a closed window, and the waiting release of a parent or a dependency."""
 APPROVER_PREFIX = ",by:"
 """The rest of the annotation after this text is the approver's user name, which may contain commas and blanks."""
+RELEASE_PREFIX = "release:"
 _MAX_NAME_LENGTH = 300
+_USED = (ApprovalResult.RELEASED, ApprovalResult.PASSED_WINDOW, ApprovalResult.PASSED_OTHER, ApprovalResult.LOOSENED)
 _EXCEPTIONS = {
     ApprovalResult.PASSED_WINDOW: ", outside the windows",
     ApprovalResult.PASSED_OTHER: ", ahead of the waiting release of a parent or a dependency",
@@ -48,8 +51,12 @@ class Approval(NamedTuple):
     def covers(self, token: str | None) -> bool:
         return token in self.words and not self.is_ignored
 
-    def passes_window(self, token: str) -> bool:
+    def is_urgent(self, token: str) -> bool:
         return self.covers(token) and NOW in self.words
+
+    @property
+    def is_for_release(self) -> bool:
+        return not self.is_ignored and any(word.startswith(RELEASE_PREFIX) for word in self.words)
 
     @property
     def consent(self) -> tuple[str, ...]:
@@ -63,6 +70,10 @@ def read_approval(component: Raw) -> Approval:
     entries = dig(component, "metadata", "managedFields") or ()
     is_ignored = bool(words) and not any(map(_is_annotation_by_hand, entries))
     return Approval(words, is_ignored, one_line(name, _MAX_NAME_LENGTH) or None)
+
+
+def is_used(record: ApprovalRecord) -> bool:
+    return record.result in _USED
 
 
 def describe_approval(record: ApprovalRecord) -> str:
@@ -90,3 +101,10 @@ def waiting_release(component: Raw) -> WaitingRelease | None:
 def needs_approval(component: Raw) -> bool:
     waiting = waiting_release(component)
     return bool((waiting and waiting.needsApproval) or dig(component, "status", "gate", "loosening"))
+
+
+def waits_at_gate(component: Raw) -> bool:
+    """Says whether a Component waits for an approval or a window: its own, or those of other Components."""
+    is_current = dig(component, "status", "observedGeneration") == component["metadata"].get("generation")
+    waits_for_other = ready_condition(component).get("reason") == Reason.WAITING_FOR_RELEASE
+    return is_current and not is_deleting(component) and (waits_for_other or waiting_release(component) is not None)

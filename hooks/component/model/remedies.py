@@ -285,6 +285,12 @@ PASS_WINDOW = Remedy(
     "To release it at once in an emergency",
     "kubectl component confirm {name} -n {namespace} --now",
 )
+PASS_OTHER_RELEASE = Remedy(
+    "pass-other-release",
+    "A release waits for that of a parent or a dependency, and cannot wait that long. The other one goes on waiting.",
+    "If this change does not need that release, to apply it at once",
+    "kubectl component confirm {name} -n {namespace} --now",
+)
 CONFIRM_MOVE = Remedy(
     "confirm-cluster",
     "A Component now targets another cluster, but its objects are still in the previous cluster.",

@@ -565,11 +565,13 @@ class WaitingRelease(ApiModel):
     opensAt: datetime | None = None
     """When the next window opens. Not set if the release waits for no window."""
     heldBy: str | None = None
-    """The parent or dependency, as NAMESPACE/NAME, whose waiting release must begin first."""
+    """The Component, as NAMESPACE/NAME, whose waiting release must begin first."""
     changes: tuple[str, ...] = ()
     """The first objects that the release creates, changes or drops, with the names of the changed fields."""
     dropped: tuple[str, ...] = ()
     """All objects that it drops, each as its kind and a digest of its name."""
+    kept: dict[str, tuple[str, ...]] | None = None
+    """Those of them that move to another Component, or that one may still need, by the reason."""
     children: tuple[str, ...] = ()
     """The child Components that it changes or drops, in the same form."""
     secrets: tuple[str, ...] = ()

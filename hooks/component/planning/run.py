@@ -216,7 +216,10 @@ class ComponentRun(ComponentPasses):
                 yield orphan_change(item, *([f"is kept for {item.keptFor}"] if item.keptFor else []))
             elif item.key in was_needed:
                 loss = deletions[item.key].loss if item.key in deletions else NO_LOSS
-                yield hold_change(item, loss, outcome.claims.get(item.key))
+                yield self._describe_hold(item, loss, outcome.claims.get(item.key))
+
+    def _describe_hold(self, item: Item, loss: DataLoss, claim: str | None) -> ObjectChange:
+        return hold_change(item, loss, claim)
 
     def _pruned_later(self, outcome: Outcome) -> list[Item]:
         if outcome.progress.is_pruning_blocked:  # the obstacle names them

@@ -36,7 +36,8 @@ from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.component.engine.read.location import ClusterLocation
 from hooks.component.model.faults import FaultError, invalid
 from hooks.component.model.names import SAP_OPERATOR_NAME
-from hooks.component.model.status import Item, Operation, Revision, SourceStatus, StoredRelease
+from hooks.component.model.spec import ReleaseRules
+from hooks.component.model.status import ApprovalRecord, Item, Operation, Revision, SourceStatus, StoredRelease
 from hooks.component.render.generated.calls import NO_CALLS, CallTable, plain_table, read_table
 from hooks.component.stored.own_writes import OwnWrites, read_own_writes
 
@@ -81,6 +82,9 @@ class ReleaseRecord(BaseModel):
     """`status.release`. This field and the following ones count only with a valid signature."""
     revisions: tuple[Revision, ...] = ()
     """`status.history`."""
+    rules: ReleaseRules | None = None
+    """The rules of the gate that are in effect. The restored spec may have looser ones, which nobody has approved."""
+    approvals: tuple[ApprovalRecord, ...] = ()
     begun: BegunOperation | None = None
 
     def pack(self) -> bytes:

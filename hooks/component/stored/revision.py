@@ -43,6 +43,8 @@ class StoredRevision(NamedTuple):
     """None if they are unknown."""
     passwords: Mapping[str, str] | None = None
     """The passwords that the manifests have got from Secrets of the spec, by name. None if they are unknown."""
+    besides_passwords: str | None = None
+    """The digest of all else that those Secrets have given. None if it is unknown."""
     has_foreign_secrets: bool = False
     """The manifests are stored only in encrypted form."""
     notes: str = ""

@@ -17,7 +17,7 @@ ONLY_CONVERTED = (
     ("gate", "waiting", "release"),
     ("gate", "convertedRevision"),
     ("operation", "storedHooks"),
-    ("inventory", "standsFor"),
+    ("operation", "converted"),
     ("lastProcessingDigest",),
 )
 TABLE_HEADERS = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"}

@@ -1047,7 +1047,7 @@ spec:
                           type: string
                           format: date-time
                         heldBy:
-                          description: The parent or dependency, as NAMESPACE/NAME, whose waiting release must begin first.
+                          description: The Component, as NAMESPACE/NAME, whose waiting release must begin first.
                           type: string
                         changes:
                           description: The first objects that the release creates, changes or drops, with the names of the
@@ -1060,6 +1060,14 @@ spec:
                           type: array
                           items:
                             type: string
+                        kept:
+                          description: Those of them that move to another Component, or that one may still need, by the
+                            reason.
+                          type: object
+                          additionalProperties:
+                            type: array
+                            items:
+                              type: string
                         children:
                           description: The child Components that it changes or drops, in the same form.
                           type: array

@@ -15,8 +15,9 @@ from functools import partial
 from hooks.aruba.model.remedies import REVOKE_ACCESS
 from hooks.cli.commands.confirm.delay import may_ask_soon, wait_for_questions
 from hooks.cli.commands.confirm.output import print_answer, print_review, print_reviews_as_json, print_waiting
-from hooks.cli.commands.confirm.release import approve, has_gated_release, review_release
+from hooks.cli.commands.confirm.release import approve, has_gated_release, is_held_by_other, review_release
 from hooks.cli.commands.confirm.review import Answer, Change, Review, advised_consents, annotation_patch, review_object
+from hooks.cli.connection.user_name import read_user_name
 from hooks.cli.objects.arguments import describe_scope, report_errors, run_with_objects
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.consents import is_waiting, waits_for_approval
@@ -31,7 +32,7 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import if_readable
 from hooks.component.model.names import APPROVE
-from hooks.component.model.remedies import PASS_WINDOW
+from hooks.component.model.remedies import PASS_OTHER_RELEASE, PASS_WINDOW
 
 
 def run(args: Namespace) -> int:
@@ -113,6 +114,8 @@ def _list_choices(reviews: Sequence[Review], args: Namespace) -> str:
         return "yes to release it at once"
     if all(review.keeping for review in reviews):
         return "yes to confirm, or keep to keep the data"
+    if all(review.release and is_held_by_other(review.waiting) for review in reviews):
+        return "now to release it at once"
     if not all(review.release and review.release.waits_for_window for review in reviews):
         return "yes to confirm"
     if all(waits_for_approval(review.waiting) for review in reviews):
@@ -213,7 +216,8 @@ async def _answer(objects: ObjectClient, reviews: Sequence[Review], answer: Answ
         if live is None or not review.is_same(await review_again(reader, live)):
             raise CommandError(f"nothing was changed, because {key} has changed meanwhile. Run the command again")
     now = objects.cluster.clock.now()
-    changes = [change for review in reviews for change in _changes_for(review, answer, now)]
+    user = await read_user_name(objects.cluster) if any(review.release for review in reviews) else None
+    changes = [change for review in reviews for change in _changes_for(review, answer, now, user)]
     for change in changes[1:]:  # the first write is its own check
         await objects.check_access(change.target, change.patch)
     for change in changes:
@@ -226,6 +230,9 @@ def _check_answer(review: Review, answer: Answer) -> None:
         raise CommandError(f"nothing was changed, because {key} waits for no deletion whose data can be kept")
     if answer is Answer.NOW and not review.release:
         raise CommandError(f"nothing was changed, because {key} has no waiting release. To confirm this, remove --now")
+    if answer is Answer.YES and review.release and is_held_by_other(review.waiting):
+        cause = f"nothing was changed, because the release of {key} only waits for that of another Component"
+        raise CommandError(cause, PASS_OTHER_RELEASE.advise(Subject(key)))
     if answer is Answer.YES and review.release and not waits_for_approval(review.waiting):
         cause = f"nothing was changed, because the release of {key} only waits for its window"
         raise CommandError(cause, PASS_WINDOW.advise(Subject(key)))
@@ -233,9 +240,9 @@ def _check_answer(review: Review, answer: Answer) -> None:
         raise CommandError(f"nothing was confirmed, because {obstacles.cause}", *obstacles.advice)
 
 
-def _changes_for(review: Review, answer: Answer, now: datetime) -> Sequence[Change]:
+def _changes_for(review: Review, answer: Answer, now: datetime, user: str | None) -> Sequence[Change]:
     if review.release:
-        return [approve(review.waiting, review.release, answer, now)]
+        return [approve(review.waiting, review.release, answer, now, user)]
     return review.keeping if answer is Answer.KEEP else review.consents
 
 

@@ -15,9 +15,10 @@ from hooks.common.kube_types.objects import dig
 from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.engine.decide.applying.records import mark_unneeded
-from hooks.component.model.gate import NOW, waiting_release
+from hooks.component.model.gate import APPROVER_PREFIX, NOW, waiting_release
 from hooks.component.model.keys import entry_of
 from hooks.component.model.names import APPROVE
+from hooks.component.model.remedies import PASS_OTHER_RELEASE
 from hooks.component.model.status import Operation, OperationStage, OperationType, WaitingRelease
 from hooks.component.model.windows import next_opening
 
@@ -29,11 +30,17 @@ _UNREAD = (
 
 
 def has_gated_release(obj: ObjectView) -> bool:
-    """Whether an approval changes anything. It does not if the release only waits for another Component."""
+    """Whether an approval changes anything. It does not if the release only waits for another Component's objects."""
     if not is_component(obj.key) or obj.deleting:
         return False
     waiting = waiting_release(obj.raw)
-    return bool((waiting and (waiting.needsApproval or waiting.opensAt)) or dig(obj.raw, "status", "gate", "loosening"))
+    can_pass = waiting is not None and (waiting.needsApproval or waiting.opensAt or is_held_by_other(obj))
+    return bool(can_pass or dig(obj.raw, "status", "gate", "loosening"))
+
+
+def is_held_by_other(obj: ObjectView) -> bool:
+    """Whether the release only waits for that of a parent or a dependency, which `--now` passes."""
+    return any(advice.name == PASS_OTHER_RELEASE.name for advice in obj.message.advice)
 
 
 async def review_release(reader: CachedReader, obj: ObjectView) -> Review:
@@ -55,19 +62,21 @@ def _is_window_closed(reader: CachedReader, obj: ObjectView, waiting: WaitingRel
     return bool(spec and spec.release and next_opening(spec.release, reader.objects.cluster.clock.now()))
 
 
-def approve(obj: ObjectView, release: ReleaseReview, answer: Answer, now: datetime) -> Change:
+def approve(obj: ObjectView, release: ReleaseReview, answer: Answer, now: datetime, user: str | None) -> Change:
     """The time makes the value a new one. Otherwise it would still belong to a tool that has applied the same words."""
     words = [release.approval, *([NOW] if answer is Answer.NOW else []), f"at:{format_time(now)}"]
-    return Change(obj, annotation_patch({APPROVE: ",".join(words)}))
+    return Change(obj, annotation_patch({APPROVE: ",".join(words) + (APPROVER_PREFIX + user if user else "")}))
 
 
 async def _find_data(reader: CachedReader, obj: ObjectView, waiting: WaitingRelease) -> tuple[Sequence[str], Losses]:
     """Returns the words that allow the deletions of the release, and what these destroy.
 
     Data that an earlier release has dropped is left out, so that nobody has to delete it in order to approve a fix.
+    So is data that moves to another Component, or may move.
     """
     component, now = require_component(obj.raw), reader.objects.cluster.clock.now()
-    dropped = {item.key for item in component.status.inventory if entry_of(item.key) in waiting.dropped}
+    entries = set(waiting.dropped).difference(*(waiting.kept or {}).values())
+    dropped = {item.key for item in component.status.inventory if entry_of(item.key) in entries}
     inventory = [mark_unneeded(item, now) if item.key in dropped else item for item in component.status.inventory]
     status = obj.raw["status"] | {"inventory": [item.model_dump(mode="json") for item in inventory]}
     if waiting.next:

@@ -24,7 +24,7 @@ from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import one_line
 from hooks.common.times import format_duration
 from hooks.component.model.advisor import split_tokens
-from hooks.component.model.gate import waiting_release
+from hooks.component.model.gate import waits_at_gate
 from hooks.component.model.kinds import CRD
 from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import OperationStage, Phase, Reason, State
@@ -148,7 +148,7 @@ async def _poll(cluster: CommandClient, path: str) -> Raw | Message | None:
 def _find_result(live: Raw, message: Message, unchanged_for: timedelta) -> tuple[int, Message] | None:
     """A gate can hold the release back for days, so the command does not wait for that."""
     state = parse_component(live).phase
-    if waiting_release(live):
+    if waits_at_gate(live):
         return EXIT_TIMED_OUT, message.with_cause(f"not applied yet: {message.cause}")
     if state == State.READY or has_failed(live, unchanged_for):
         return 0 if state == State.READY else EXIT_FAILED, message.with_cause(f"{state}: {message.cause}")

@@ -68,6 +68,8 @@ class Desired(NamedTuple):
     """The manifests that the chart renders if its lookups see its own writes. Empty if no write is hidden."""
     is_held: bool = False
     """This is the running revision, because the source has a release that waits or cannot start."""
+    is_rotated: bool = False
+    """That revision has got new passwords in this pass, so it must be stored again."""
 
     @property
     def namespace(self) -> str:

@@ -1,7 +1,7 @@
 """Tells which inputs of a render are secret, and which fields of its objects depend on them."""
 
 import asyncio
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Container
 from contextlib import suppress
 
 from hooks.common.deadline import half_of_time_left
@@ -14,6 +14,7 @@ from hooks.component.controllers.desired.own_objects import lookups_of
 from hooks.component.controllers.ports import PassContext
 from hooks.component.engine.decide.rollback.passwords import select_passwords
 from hooks.component.model.component import Component
+from hooks.component.model.digest import short_digest
 from hooks.component.model.field_paths import differences
 from hooks.component.model.secret_fields import FieldsByObject, find_secret_fields
 from hooks.component.render.job import SecretInputs
@@ -34,11 +35,29 @@ async def prepare_stored(
     fields = await _render_secret_fields(context, inputs, rendered, render)
     values = await read_secret_values(component, inputs.secrets)
     passwords = await asyncio.to_thread(select_passwords, values, rendered.objects) if values else {}
-    return with_origin(revision, component.checked_spec, inputs)._replace(secret_fields=fields, passwords=passwords)
+    others = await digest_besides_passwords(component, inputs.secrets, passwords) if passwords else None
+    revision = with_origin(revision, component.checked_spec, inputs)
+    return revision._replace(secret_fields=fields, passwords=passwords, besides_passwords=others)
+
+
+async def digest_besides_passwords(component: Component, secrets: ReferencedData, passwords: Container[str]) -> str:
+    """Identifies the Secrets of the spec with all their values, but of a password only the blanks around it."""
+    found = await _read_all_values(component, secrets)
+    others = {
+        name: str(value).replace(str(value).strip(), "") if name in passwords else value
+        for name, value in found.items()
+    }
+    return short_digest(secrets.secret_origins, dict(secrets.secret_variables), others)
 
 
 async def read_secret_values(component: Component, secrets: ReferencedData) -> dict[str, str]:
     """Returns the values and variables that come from Secrets, by names such as `db.password` and `${TOKEN}`."""
+    found = await _read_all_values(component, secrets)
+    texts = {name: str(value).strip() for name, value in found.items() if type(value) in (str, int)}
+    return {name: text for name, text in texts.items() if text not in ("", "true", "false")}
+
+
+async def _read_all_values(component: Component, secrets: ReferencedData) -> dict[str, object]:
     found: dict[str, object] = {f"${{{name}}}": secrets.variables[name] for name in secrets.secret_variables}
     references = (component.spec and component.spec.valuesFrom) or ()
     for reference, (origin, content) in zip(references, secrets.values, strict=True):
@@ -50,8 +69,7 @@ async def read_secret_values(component: Component, secrets: ReferencedData) -> d
         with suppress(InvalidFileError):  # the render reports it
             values = await asyncio.to_thread(read_values, {origin: content})
             found |= {path: value for path, _, value in differences(None, values)}
-    texts = {name: str(value).strip() for name, value in found.items() if type(value) in (str, int)}
-    return {name: text for name, text in texts.items() if text not in ("", "true", "false")}
+    return found
 
 
 async def _render_secret_fields(

@@ -1,10 +1,13 @@
 """Compares a new release with the running one, by names only. The result goes into the status."""
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first, one_line
+from hooks.component.controllers.desired.revision import Desired
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.diff import HiddenFields, changed_fields, mask_path
 from hooks.component.model.keys import entry_of
@@ -25,6 +28,8 @@ class ReleaseChanges(NamedTuple):
     dropped: list[Key]
     returning: set[Key]
     """The created objects that an earlier release has dropped, and whose deletion is still pending."""
+    kept: Mapping[Key, str] = MappingProxyType({})
+    """The dropped objects that are kept for another Component, each with the reason."""
 
     @property
     def dropped_entries(self) -> tuple[str, ...]:
@@ -69,15 +74,16 @@ def _find_idle_hooks(running: StoredRevision | None, new: StoredRevision, starte
 
 def describe_changes(
     changes: ReleaseChanges,
-    objects: Mapping[Key, Dependent],
-    hooks: Sequence[Key],
+    desired: Desired,
     versions: tuple[StoredRevision | None, StoredRevision],
     redactor: Redactor,
 ) -> tuple[str, ...]:
     """Returns one line for each object, beginning with the dropped ones. `versions` are the old and the new one."""
+    objects, hooks = desired.objects, list(desired.running_hooks)
 
     def describe() -> Iterator[str]:
-        yield from (f"drop {key}" for key in changes.dropped)
+        yield from (f"drop {key}" for key in changes.dropped if key not in changes.kept)
+        yield from (f"keep {key} {reason}" for key, reason in changes.kept.items())
         for key in changes.created:
             yield f"keep {key}, which an earlier release has dropped" if key in changes.returning else f"create {key}"
         for key, paths in sorted(changes.changed.items()):
@@ -92,3 +98,11 @@ def describe_changes(
     lines = list(describe())
     shown = [one_line(redactor.redact_message(line), _MAX_LINE_LENGTH) for line in lines[:MAX_LINES]]
     return (*shown, f"and {len(lines) - MAX_LINES} more") if len(lines) > MAX_LINES else tuple(shown)
+
+
+def group_by_reason(kept: Mapping[Key, str], redactor: Redactor) -> dict[str, tuple[str, ...]] | None:
+    """Returns `WaitingRelease.kept`."""
+    groups = defaultdict(list)
+    for key, reason in kept.items():
+        groups[redactor.redact_message(reason)].append(entry_of(key))
+    return {reason: tuple(entries) for reason, entries in groups.items()} or None

@@ -9,7 +9,10 @@ from hooks.common.text import list_first
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.act.forecast import forecast_deletion
+from hooks.component.engine.decide.gate.approvals import is_approved
+from hooks.component.engine.decide.handover.gated_givers import GatedGivers, find_gated_givers
 from hooks.component.engine.decide.handover.offers import Giver, Offers, find_contested, find_offers, find_predecessor
+from hooks.component.engine.decide.handover.progress import find_unwritten
 from hooks.component.engine.decide.handover.takers import can_hand_over
 from hooks.component.engine.decide.pruning.inventory_verdicts import Deletions
 from hooks.component.engine.observe.access import if_permitted
@@ -21,12 +24,13 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.report.outcome import Outcome, StatusChanges
 from hooks.component.model.component import Component, read_component
 from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.faults import FaultError, refused
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.names import DROPPED
-from hooks.component.model.owners import OwnerId, is_owned_by
+from hooks.component.model.owners import OwnerId, is_owned_by, owner_of
 from hooks.component.model.parents import parent_of
-from hooks.component.model.policies import DeletePolicy
+from hooks.component.model.policies import AdoptionPolicy, DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Phase, Reason, State
 
@@ -39,16 +43,34 @@ async def read_peer(component: Component, name: Key, ports: Ports) -> Raw | None
 
 
 class OfferReader:
-    """Reads the offers for one pass of a taker."""
+    """Reads the offers for one pass of a taker. `revision` is the one that would take the objects."""
 
-    def __init__(self, taker: Component, ports: Ports) -> None:
+    def __init__(self, taker: Component, ports: Ports, revision: int) -> None:
         self._taker = taker
         self._ports = ports
+        self._is_approved = is_approved(taker, revision)
+        self.gated = GatedGivers()
+        """What the last read has found to wait for."""
         self._givers: dict[Key, Raw] = {}
         self._keys: set[Key] = set()
         self._is_first_read = True
 
     async def read(self, dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw], owner: OwnerId) -> Offers:
+        """Raises `FaultError` if the gate of a giver holds the taker back. A plan passes every gate."""
+        offers = await self.read_any(dependents, live, owner)
+        giver = self.gated.needing_approval or self.gated.awaited
+        if giver is None:
+            return offers
+        if not self._ports.client.is_preview:
+            raise FaultError(refused(f"the gate of {giver} holds back objects that this Component takes over"))
+        if self.gated.needing_approval:
+            self._ports.note_gate(f"this release waits for an approval, because it takes over objects of {giver}")
+        promised = {key: owner_of(live[key]) for key in self.gated.promised}
+        return offers._replace(givers={**offers.givers, **promised}, expected=offers.expected - promised.keys())
+
+    async def read_any(self, dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw], owner: OwnerId) -> Offers:
+        """Returns the offers whatever gates say, and notes that in `gated`."""
+        self.gated = GatedGivers()
         components = (live[key] for key in dependents if key[:2] == COMPONENT_KIND and key in live)
         adopts_component = any(not is_owned_by(raw, owner) for raw in components)
         ancestors = await self._read_ancestors() if adopts_component else frozenset()
@@ -61,8 +83,15 @@ class OfferReader:
         names = sorted(set(contested.values()))
         givers = dict(zip(names, await run_concurrently(map(self._read_giver, names)), strict=True))
         owners = {key: giver for key, name in contested.items() if (giver := givers[name])}
-        offers = find_offers(self._taker, owners, live, self._ports.kube.now())
-        for key in (*offers.givers, *offers.expected):
+        asked = {key: giver for key, giver in owners.items() if dependents[key].adoption is AdoptionPolicy.IF_UNOWNED}
+        offers = find_offers(self._taker, asked, live, self._ports.kube.now())
+        unwritten = find_unwritten(dependents, (*self._taker.status.inventory, *self._taker.hooks))
+        self.gated = find_gated_givers(
+            dependents, {key: owners[key] for key in owners if key in unwritten}, live, offers
+        )
+        if self._is_approved:
+            self.gated = self.gated._replace(needing_approval=None)
+        for key in (*offers.givers, *offers.expected, *self.gated.promised):
             self._keys.add(key)
             self._givers[contested[key]] = owners[key].component.raw
         return offers._replace(ancestors=ancestors)

@@ -5,6 +5,7 @@ from itertools import starmap
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.controllers.handover.held_components import describe_needs, read_held_components
 from hooks.component.controllers.handover.offers import read_peer
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import needed_objects, recorded_objects, unwritten_entries
@@ -49,13 +50,14 @@ class TakerReader:
         takers = Takers({}, tuple(map(component_key_of, peers.reading)), peers.has_other_sources, passwords=passwords)
         if peers.late:
             takers = takers._replace(for_late=_describe_wait(peers.late[0]))
-        if not (peers.undecided or any(map(unwritten_entries, peers.all))):
+        held = await read_held_components(self._giver, peers.all, self._ports)
+        if not (held or peers.undecided or any(map(unwritten_entries, peers.all))):
             return takers
         contents = {key: await self._read_contents(key, live) for key, live in dropped.items()}
         passwords |= {key for key, parts in contents.items() if any(starmap(_may_be_password, parts.items()))}
         source = qualified_source(self._giver.raw)
         used_folders = {_folder_of(raw) for raw in components if qualified_source(raw) == source}
-        claims: dict[Key, str] = {}
+        claims = describe_needs(self._giver, held, contents, dropped, self._ports.clock.now())
         possible: dict[Key, str] = {}
         with_data = [key for key, parts in contents.items() if any(map(_may_be_data, parts))]
         for peer in peers.undecided:
@@ -65,7 +67,7 @@ class TakerReader:
             possible |= dict.fromkeys((*with_data, *passwords), reason)
         for key, part, peer in find_claims(contents, peers.all):
             self._claimants[component_key_of(peer)] = peer
-            claims[key] = f"until {component_key_of(peer)} has taken {'it' if part == key else part} over"
+            claims[key] = f"until {'it' if part == key else part} has moved to {component_key_of(peer)}"
         return takers._replace(claims=claims, possible=possible, passwords=passwords)
 
     async def _read_contents(self, key: Key, live: Raw) -> dict[Key, Raw]:

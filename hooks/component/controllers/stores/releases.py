@@ -179,9 +179,8 @@ class ReleaseStore:
             return
         record, values = read_record(secret), {key: read_part(secret, key) for key in (VALUES_KEY, SEALED_KEY)}
         if keeps_values and record and any(values.values()):
-            ended = record.model_copy(
-                update={"operation": NO_OPERATION, "release": None, "revisions": (), "begun": None}
-            )
+            forgotten = {"release": None, "revisions": (), "rules": None, "approvals": (), "begun": None}
+            ended = record.model_copy(update=forgotten | {"operation": NO_OPERATION})
             parts = {RECORD_KEY: ended.pack()} | {key: part for key, part in values.items() if part}
             await self._write_parts(component, Release(secret), parts)
         else:

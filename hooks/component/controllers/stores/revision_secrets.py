@@ -85,7 +85,7 @@ def next_secret_name(component: Component) -> str:
 
 def free_gate_secret_name(component: Component) -> str:
     """Returns the Secret of the gate that does not have the revision which has passed last."""
-    passed = component.status.gate and component.status.gate.passed
+    passed = component.gate.passed
     return next(name for name in gate_secret_names(component.name) if not (passed and passed.secret == name))
 
 

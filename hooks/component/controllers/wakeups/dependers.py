@@ -22,6 +22,7 @@ from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.model.component import Component, waits_for_readiness
 from hooks.component.model.dependencies import has_applied_version, has_failed, is_ready, short_id
 from hooks.component.model.digest import short_digest
+from hooks.component.model.gate import waits_at_gate
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS
 
@@ -102,7 +103,7 @@ def _state_of(dependency: Raw | None) -> str:
         return "deleting"
     state = "ready" if is_ready(dependency) else "failed" if has_failed(dependency) else "unready"
     if not (is_ready(dependency) or has_applied_version(dependency)):
-        return state
+        return f"{state}-waits" if waits_at_gate(dependency) else state
     status, meta = dependency["status"], dependency["metadata"]
     attempted = status.get("lastAttemptedDigest"), status.get("lastAttemptedRevision")
     held_back = ["waits"] if dig(status, "gate", "waiting") else []

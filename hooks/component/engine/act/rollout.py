@@ -11,7 +11,7 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
-from hooks.common.kube_types.objects import Raw, is_deleting
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.engine.act.apply import ApplyListener, ApplyResult, DependentWriter
 from hooks.component.engine.act.related import RelatedReader, prepare_rollback
@@ -232,6 +232,7 @@ class Rollout(NamedTuple):
             component.additional_types,
             now,
             policies=policies._replace(kinds=kinds),
+            reads_children=self.read_takers is not None and not dig(component.raw, "spec", "kubeConfig"),
             attempt_id=self.attempt_id,
             settled=find_settled(component.status.existingObjects, find_owned(inventory, live, owner), now),
             advisor=component.advisor,

@@ -123,6 +123,8 @@ class Snapshot(NamedTuple):
     offers: Offers = NO_OFFERS
     takers: Takers = NO_TAKERS
     """They are read when a plan prunes. The plan is then made again."""
+    reads_children: bool = False
+    """The takers include what the children need while they wait at their gates."""
     awaited: Mapping[Key, Key] = MappingProxyType({})
     """The dropped objects that may not be pruned yet, each with a needed object that must become ready first."""
     timeout: timedelta = timedelta(0)
@@ -217,6 +219,8 @@ class Plan(NamedTuple):
     """With `spec.wait: false`: the waves wait only for objects that can be passed, and nothing is left to write."""
     has_only_older_faults: bool = False
     """The waves wait only for objects that were already not ready before the upgrade, which leaves them unchanged."""
+    waits_at_gates: bool = False
+    """The waves wait only for Components that wait for an approval or a window."""
     has_succeeded: bool = False
     """Apart from such objects, all objects are ready."""
     prunes: bool = False

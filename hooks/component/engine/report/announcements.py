@@ -5,18 +5,22 @@ reported, and the pass that ends the rollout removes it.
 """
 
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from datetime import timedelta
 from typing import NamedTuple
+
+from pydantic import ValidationError
 
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.engine.report.outcome import DELETED, Outcome
 from hooks.component.model.digest import short_digest
+from hooks.component.model.gate import describe_approval, is_used
 from hooks.component.model.helm import TEST
 from hooks.component.model.keys import record_key
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.source_revisions import attempted_commit, short_revision
-from hooks.component.model.status import Phase, Reason, State
+from hooks.component.model.status import ApprovalRecord, Phase, Reason, State
 
 PENDING_GRACE = timedelta(minutes=1)
 """A source or a Secret that is missing for less than this may still be on its way."""
@@ -54,8 +58,32 @@ def since_ready(stored: Raw, status: Raw, outcome: Outcome, unchanged_for: timed
 def find_announcement(stored: Raw, status: Raw) -> Announcement | None:
     """Returns what the step from the stored status to the new one has to tell, if anything."""
     found = _announce_state(stored, status)
+    if approvals := _describe_new_approvals(stored, status):
+        found = found or Announcement()
+        return Announcement(". ".join(filter(None, (*approvals, found.lead))), found.is_failure)
     is_news = _waiting_at_gate(status) not in (None, _waiting_at_gate(stored))
     return Announcement() if is_news and (found is None or found.only_for_commit) else found
+
+
+def _describe_new_approvals(stored: Raw, status: Raw) -> list[str]:
+    """A restored Component, which has no gate in its stored status yet, has reported its approvals before."""
+    earlier = _read_used_approvals(stored)
+    new = [record for record in _read_used_approvals(status) if record not in earlier] if stored.get("gate") else []
+    return [f"{_name_approved(record)} was {describe_approval(record)}" for record in new]
+
+
+def _read_used_approvals(status: Raw) -> list[ApprovalRecord]:
+    """A status that cannot be read must still get its Event."""
+    with suppress(ValidationError):
+        return list(filter(is_used, map(ApprovalRecord.model_validate, status.get("approvals") or ())))
+    return []
+
+
+def _name_approved(record: ApprovalRecord) -> str:
+    if record.revision is None:
+        return "The change of spec.release"
+    source = f" ({short_revision(record.sourceRevision)})" if record.sourceRevision else ""
+    return f"Revision {record.revision}{source}"
 
 
 def _waiting_at_gate(status: Raw) -> tuple[object, ...] | None:
@@ -85,9 +113,10 @@ def _announce_ready(stored: Raw, status: Raw) -> Announcement | None:
     changes = [f"{verb} {list_first(record[field])}" for field, verb in _VERBS.items() if record.get(field)]
     if changes and not _has_only_changed_children(record):
         is_same = revision == stored.get("lastAppliedRevision")  # the spec, a Secret or a lookup has changed
-        return Announcement(
-            f"Released {short_revision(revision)}{' with other inputs' if is_same else ''}: {'; '.join(changes)}"
-        )
+        lead = f"Released {short_revision(revision)}{' with other inputs' if is_same else ''}: {'; '.join(changes)}"
+        number = dig(status, "operation", "revision")
+        approvals = [describe_approval(found) for found in _read_used_approvals(status) if found.revision == number]
+        return Announcement(f"{lead}. It was {approvals[-1]}" if approvals else lead)
     if record.get("reported"):
         return Announcement(f"Ready again with {short_revision(revision)}")
     if any(status.get(field) and field not in record.get("notices", ()) for field in _NOTICES):

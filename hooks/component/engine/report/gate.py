@@ -13,10 +13,15 @@ from hooks.component.model.gate import Approval
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import APPROVE
 from hooks.component.model.source_revisions import short_revision
-from hooks.component.model.status import Gate, Reason, State
+from hooks.component.model.status import ApprovalRecord, ApprovalResult, Gate, Reason, State
 
 _LOOSENING = "The change of spec.release loosens the gate, so the earlier rules apply until somebody approves it"
 _IGNORED = f"The annotation {APPROVE} is ignored, because it was applied with a manifest"
+_ENDED = {
+    ApprovalResult.ENDED_BY_SECRET: "the new content of a Secret has changed more than the data of Secrets",
+    ApprovalResult.ENDED_BY_ROLLBACK: "a rollback has changed the plan",
+    ApprovalResult.ENDED_BY_CHANGE: "the manifests have changed since",
+}
 _GATE_SENTENCES = re.compile(rf"\. ((The release of \S+|A release) waits for |{re.escape(_LOOSENING)}).*")
 
 
@@ -33,7 +38,9 @@ def with_gate_status(
     source = component.status.lastAttemptedRevision if gate.waiting and gate.waiting.next else None
     message = sentences(
         describe_wait(_name_release(source), obstacles) if any(obstacles) else "",
+        f"It takes over objects of {obstacles.taken_from}, which has a gate" if obstacles.taken_from else "",
         describe_secrets(gate.waiting.secrets if gate.waiting else ()),
+        _describe_ended(outcome.changes.approvals or ()),
         _LOOSENING if gate.loosening else "",
         _IGNORED if approval.is_ignored else "",
     )
@@ -41,6 +48,8 @@ def with_gate_status(
         message = explain(message.cause, component.advisor.for_component(remedies.APPROVE_RELEASE))
     elif obstacles.opens_at:
         message = explain(message.cause, component.advisor.for_component(remedies.PASS_WINDOW))
+    elif obstacles.holder and not obstacles.giver and gate.waiting and gate.waiting.token:
+        message = explain(message.cause, component.advisor.for_component(remedies.PASS_OTHER_RELEASE))
     if (outcome.state, outcome.reason) == (State.PENDING, Reason.ROLLED_BACK):
         return outcome.with_sentences(before=message)
     if outcome.state is not State.READY and outcome.message:
@@ -57,8 +66,10 @@ def describe_wait(subject: str, obstacles: Obstacles) -> str:
     parts = ["an approval"] if obstacles.needs_approval else []
     if obstacles.opens_at:
         parts.append(f"the window that opens at {_format_local(obstacles.opens_at)}")
-    if obstacles.holder:
+    if obstacles.holder not in (None, obstacles.giver):
         parts.append(f"the release of {obstacles.holder}")
+    if obstacles.giver:
+        parts.append(f"the release of {obstacles.giver}, which hands objects over")
     return f"{subject} waits for {' and for '.join(parts)}"
 
 
@@ -66,6 +77,13 @@ def describe_secrets(names: Sequence[str]) -> str:
     if not names:
         return ""
     return f"The new content of the Secret{'s' if len(names) > 1 else ''} {list_first(names)} is not applied yet"
+
+
+def _describe_ended(approvals: Sequence[ApprovalRecord]) -> str:
+    if not approvals or approvals[-1].result not in _ENDED:
+        return ""
+    record = approvals[-1]
+    return f"The approval{f' by {record.by}' if record.by else ''} has ended, because {_ENDED[record.result]}"
 
 
 def _name_release(source_revision: str | None) -> str:
@@ -76,8 +94,8 @@ def _name_obstacles(obstacles: Obstacles) -> list[str]:
     names = ["approval"] if obstacles.needs_approval else []
     if obstacles.opens_at:
         names.append(_format_local(obstacles.opens_at))
-    if obstacles.holder:
-        names.append(obstacles.holder.path)
+    if obstacles.other:
+        names.append(obstacles.other.path)
     return names
 
 

@@ -22,6 +22,7 @@ from hooks.component.model.messages import ObjectWait, first_listed, join_messag
 from hooks.component.model.remedies import ALLOW_NAMESPACE
 from hooks.component.model.source_revisions import short_revision
 from hooks.component.model.status import (
+    ApprovalRecord,
     ExistingObjects,
     Gate,
     Item,
@@ -71,6 +72,7 @@ class StatusChanges(NamedTuple):
     tests: RequestedTests | None = None
     gate: Gate | None = None
     """An empty one removes the field."""
+    approvals: tuple[ApprovalRecord, ...] | None = None
     attempt: Attempt | None = None
     location: ClusterLocation | None = None
     """The cluster of the new inventory."""
@@ -118,6 +120,8 @@ class Progress(NamedTuple):
     """Objects are applied, but not ready. This is the time that `spec.timeout` limits."""
     waits_for_dependencies: bool = False
     """It only waits for other Components that exist."""
+    waits_for_giver: bool = False
+    """The gate of another Component keeps it from taking objects over, so its release must wait at its own gate."""
     resets_timeout: bool = False
     leaves_cluster: bool = False
     is_pruning_blocked: bool = False
@@ -320,6 +324,9 @@ def with_reported_state(outcome: Outcome) -> Outcome:
     """Lets the reported failures decide the state of a pass that is Ready, or that only waits for objects."""
     state = outcome.progress.reported_state
     is_waiting = outcome.reason is Reason.PROCESSING and outcome.progress.waits_for_objects
+    waits_at_gates = (outcome.state, outcome.reason) == (State.PROCESSING, Reason.WAITING_FOR_RELEASE)
+    if waits_at_gates and state is State.ERROR:
+        return outcome._replace(state=state, reason=Reason.ERROR)
     if state is None or not (is_waiting or outcome.state is State.READY):
         return outcome
     if not is_waiting:
@@ -337,7 +344,8 @@ def with_waiting_removals(outcome: Outcome, inventory: Iterable[Item], wanted: C
 def _with_removals(outcome: Outcome, lead: str, keys: Iterable[Key]) -> Outcome:
     """Names those of the objects that the message does not name already. A step of a normal rollout needs no list."""
     names = sorted(str(key) for key in keys if key not in outcome.message.objects)
-    if not names or not (outcome.progress.waits_for_objects or outcome.state is State.ERROR):
+    is_waiting = outcome.progress.waits_for_objects or outcome.reason is Reason.WAITING_FOR_RELEASE
+    if not names or not (is_waiting or outcome.state is State.ERROR):
         return outcome
     sentence = f"{lead}: {list_first(names)}"
     return outcome.with_sentences(after=sentence)._replace(waiting_removals=sentence)
@@ -393,13 +401,16 @@ def _unfinished_outcome(state: State, reason: Reason, plan: Plan) -> Outcome:
     if not plan.waits:
         message = Message("Waiting to confirm that the deleted objects do not reappear")
         return Outcome(state, reason, message, NextPass(at=plan.settled_at))
-    if plan.has_failure:
+    if plan.waits_at_gates:
+        reason = Reason.WAITING_FOR_RELEASE
+    elif plan.has_failure:
         state, reason = State.ERROR, Reason.ERROR
     outcome = Outcome(state, reason, sentences(join_messages(plan.waits)), waits=_divide_waits(plan.waits))
     if plan.throttled:
         return outcome.merge(NextPass(throttled=plan.throttled))
     outcome = outcome.with_sentences(after=plan.held_back)
-    return outcome.merge(Progress(waits_for_objects=True), NextPass(unready=plan.unready))
+    outcome = outcome.merge(Progress(waits_for_objects=True), NextPass(unready=plan.unready))
+    return outcome.without_timeout() if plan.waits_at_gates else outcome
 
 
 def _divide_waits(waits: tuple[Message, ...]) -> Waits | None:

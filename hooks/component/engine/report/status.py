@@ -93,7 +93,7 @@ def _gate_delay(status: Raw, now: datetime) -> float:
     waiting = dig(status, "gate", "waiting") or {}
     opens_at = parse_time(waiting.get("opensAt"))
     until_window = (opens_at - now).total_seconds() + REQUEUE_NOW if opens_at and opens_at > now else inf
-    return min(until_window, _HOLDER_POLL_DELAY if waiting.get("heldBy") else inf)
+    return min(until_window, _HOLDER_POLL_DELAY if waiting.get("heldBy") or waiting.get("kept") else inf)
 
 
 def attempt_fields(stored: Raw, attempt: Attempt | None) -> Raw:
@@ -150,12 +150,12 @@ def _record_fields(component: Component | UnreadableComponent, outcome: Outcome)
     fields: Raw = dict(changes.fields or {})
     for name, part in (("release", changes.release), ("gate", changes.gate)):
         fields |= {} if part is None else {name: _dump(part) or None}
-    if changes.history is not None:
-        fields["history"] = [_dump(entry) for entry in changes.history] or None
-    if changes.left_resources is not None:
-        fields["leftResources"] = [_dump(record) for record in changes.left_resources] or None
+    lists = {"history": changes.history, "approvals": changes.approvals, "leftResources": changes.left_resources}
+    for name, entries in lists.items():
+        fields |= {} if entries is None else {name: list(map(_dump, entries)) or None}
     if (change := changes.pending_change) is not None:
-        is_settled = change.added == change.dropped == () and outcome.reason is not Reason.RETRYING
+        waits_for_other = outcome.reason is Reason.RETRYING or outcome.progress.waits_for_dependencies
+        is_settled = change.added == change.dropped == () and not waits_for_other
         is_held_back = changes.gate is not None and changes.gate.waiting is not None
         fields["pendingChange"] = None if is_settled and not is_held_back else _dump(change)
     if changes.tests is not None:

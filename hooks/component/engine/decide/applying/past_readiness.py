@@ -8,11 +8,15 @@ Simpler rules fail. If only the changes of the current revision counted, or if t
 a bad image would lose its old Pods.
 """
 
+from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.times import parse_time
 from hooks.component.engine.decide.applying.restarts import has_new_config, with_restart_marks
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.model.annotations import applied_digest
+from hooks.component.model.dependencies import has_failed
+from hooks.component.model.gate import waits_at_gate
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.status import Item, Phase, Readiness
 
@@ -72,6 +76,15 @@ def has_older_fault(item: Item, snapshot: Snapshot) -> bool:
     An unchanged object that was ready before does count against the upgrade, because a new policy may have broken it.
     """
     return item.wasUnready and has_been_ready(item, snapshot)
+
+
+def is_child_at_gate(item: Item, snapshot: Snapshot) -> bool:
+    """Says whether a child is only unready until an approval or a window. An upgrade may also have broken it."""
+    live = snapshot.live.get(item.key)
+    if item.key[:2] != COMPONENT_KIND or live is None or awaits_write(item, snapshot) or not waits_at_gate(live):
+        return False
+    failed_at = parse_time(ready_condition(live).get("lastTransitionTime")) if has_failed(live) else None
+    return failed_at is None or snapshot.upgraded_at is None or failed_at < snapshot.upgraded_at
 
 
 def is_unready(live: Raw, snapshot: Snapshot) -> bool:

@@ -19,7 +19,7 @@ from hooks.component.engine.decide.applying.jobs import has_run
 from hooks.component.engine.decide.applying.new_schemas import find_ready_crds, is_defined_by
 from hooks.component.engine.decide.applying.not_waiting import advise_not_waiting, can_be_passed, has_unfinished_job
 from hooks.component.engine.decide.applying.object_steps import ObjectPlanner
-from hooks.component.engine.decide.applying.past_readiness import awaits_write, has_older_fault
+from hooks.component.engine.decide.applying.past_readiness import awaits_write, has_older_fault, is_child_at_gate
 from hooks.component.engine.decide.applying.records import update_records, without_rollback_marks
 from hooks.component.engine.decide.applying.shared_crds import uses_shared_crd
 from hooks.component.engine.decide.handover.offers import POLL_DELAY
@@ -183,6 +183,7 @@ class _WavePlanner(ObjectPlanner):
             unready=() if is_just_written else tuple(self._unready),
             all_written=not snapshot.waits and not later and bool(self.passable),
             has_only_older_faults=all(has_older_fault(item, snapshot) for item in self._unready),
+            waits_at_gates=bool(self._unready) and all(is_child_at_gate(item, snapshot) for item in self._unready),
         )
 
     def _find_changes(self, reached: Sequence[Dependent], later: Sequence[Dependent]) -> tuple[Step, ...]:

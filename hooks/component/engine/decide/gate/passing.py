@@ -7,10 +7,11 @@ from datetime import datetime
 from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
+from hooks.component.engine.decide.handover.gated_givers import GatedGivers
 from hooks.component.engine.decide.release.operation import last_operation
 from hooks.component.model.component import Component
 from hooks.component.model.digest import short_digest
-from hooks.component.model.gate import Approval
+from hooks.component.model.gate import RELEASE_PREFIX, Approval
 from hooks.component.model.spec import ReleaseRules
 from hooks.component.model.status import Gate, Operation, PassedRevision
 from hooks.component.model.windows import next_opening
@@ -24,19 +25,40 @@ class Obstacles(NamedTuple):
     needs_approval: bool = False
     opens_at: datetime | None = None
     holder: Key | None = None
+    """The parent or dependency whose release must begin first."""
+    giver: Key | None = None
+    """The Component whose release hands objects over. Nothing can pass that one."""
+    taken_from: Key | None = None
+    """The Component whose gate asks for the approval, because its objects are taken over."""
+
+    @property
+    def other(self) -> Key | None:
+        return self.holder or self.giver
 
 
 def with_current_rules(component: Component, approval: Approval) -> Gate:
     """Returns the gate with the rules of this pass. Stricter rules take effect at once, looser ones when approved."""
-    gate, wanted = component.status.gate or Gate(), component.checked_spec.release
+    gate, wanted = component.gate, component.checked_spec.release
     if component.fault:
         return gate.model_copy(update={"loosening": None})
-    token = f"rules:{short_digest(component.uid, component.raw['metadata'].get('generation'))}"
-    if gate.rules is None or not _is_looser(wanted or ReleaseRules(), gate.rules) or approval.covers(token):
+    token = _find_loosening(component)
+    if gate.rules is None or token is None or approval.covers(token):
         return gate.model_copy(update={"rules": wanted, "loosening": None})
     needs_approval = gate.rules.approval or bool(wanted and wanted.approval)
     rules = gate.rules.model_copy(update={"approval": needs_approval})
     return gate.model_copy(update={"rules": rules, "loosening": token})
+
+
+def has_approved_loosening(component: Component, approval: Approval) -> bool:
+    return not component.fault and approval.covers(_find_loosening(component))
+
+
+def _find_loosening(component: Component) -> str | None:
+    """Returns the token that the spec needs if it is looser than the rules in effect."""
+    rules = component.gate.rules
+    if rules is None or not _is_looser(component.checked_spec.release or ReleaseRules(), rules):
+        return None
+    return f"rules:{short_digest(component.uid, component.raw['metadata'].get('generation'))}"
 
 
 def _is_looser(wanted: ReleaseRules, rules: ReleaseRules) -> bool:
@@ -55,21 +77,24 @@ def release_token(component: Component, operation: Operation) -> str:
     cluster = component.raw["spec"].get("kubeConfig")
     last = last_operation(component.status)
     number = max(operation.revision, component.status.revision or 1, last.revision + 1 if last else 1)
-    return f"release:{short_digest(component.uid, number, *manifests, cluster)}"
+    return RELEASE_PREFIX + short_digest(component.uid, number, *manifests, cluster)
 
 
 def find_obstacles(
-    rules: ReleaseRules | None, token: str, approval: Approval, holder: Key | None, now: datetime
+    rules: ReleaseRules | None, token: str, approval: Approval, holder: Key | None, givers: GatedGivers, now: datetime
 ) -> Obstacles:
-    if rules is None:
-        return Obstacles(holder=holder)
-    opens_at = None if approval.passes_window(token) else next_opening(rules, now)
-    return Obstacles(rules.approval and not approval.covers(token), opens_at, holder)
+    obstacles = Obstacles(giver=givers.awaited)
+    if not approval.covers(token):
+        needs_approval = bool((rules and rules.approval) or givers.needing_approval)
+        obstacles = obstacles._replace(needs_approval=needs_approval, taken_from=givers.needing_approval)
+    if not approval.is_urgent(token):
+        obstacles = obstacles._replace(opens_at=next_opening(rules, now) if rules else None, holder=holder)
+    return obstacles
 
 
 def find_next_passed(component: Component) -> PassedRevision | None:
     """Returns the revision that has passed the gate, if its operation has yet to begin."""
-    last, passed = last_operation(component.status), (component.status.gate or Gate()).passed
+    last, passed = last_operation(component.status), component.gate.passed
     return passed if passed and (last is None or passed.revision > last.revision) else None
 
 
@@ -81,7 +106,7 @@ def is_running_release(component: Component, operation: Operation) -> bool:
     assert operation.result is not None, "each render records its result"
     if following := find_next_passed(component):
         return operation.result.manifests == following.manifests
-    running, passed = last_operation(component.status), (component.status.gate or Gate()).passed
+    running, passed = last_operation(component.status), component.gate.passed
     if running is None or running.rollback:
         return False
     if running.result is None:
@@ -102,7 +127,12 @@ def is_parent_rollback(component: Component, operation: Operation) -> bool:
     if gate is None or not component.parent_is_rolled_back:
         return False
     is_running = running is not None and not running.rollback and running.digest == operation.digest
-    return not is_running and _entry_of(operation) in gate.earlier
+    return not is_running and was_released(gate, operation)
+
+
+def was_released(gate: Gate, operation: Operation) -> bool:
+    """Says whether the values and files of an operation have passed the gate before."""
+    return _entry_of(operation) in gate.earlier
 
 
 def with_passed(gate: Gate, revision: PassedRevision) -> Gate:

@@ -5,6 +5,7 @@
 2. The giver keeps a dropped object while another Component asks for it or has its manifest, and for a short time
    while that is unknown (`takers`).
 3. The taker adopts what is offered to it (`offers`; start there). The giver then drops its record of the object.
+   If the giver has a gate, the taker may need an approval first (`gated_givers`).
 
 `controllers.handover` reads and wakes the other Components, and reports when a dropped Component has handed over.
 """

@@ -76,7 +76,7 @@ def find_contested(dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw],
     contested = {}
     for key, obj in live.items():
         dependent = dependents.get(key)
-        if dependent is None or dependent.adoption is not AdoptionPolicy.IF_UNOWNED:
+        if dependent is None or dependent.adoption is AdoptionPolicy.NEVER:
             continue
         name = other_owner(obj, owner)
         if name and not uses_shared_crd(dependent, obj, owner):
@@ -93,7 +93,7 @@ def find_offers(taker: Component, owners: Mapping[Key, Giver], live: Mapping[Key
     for key, (giver, ancestors) in owners.items():
         is_guarded = is_dropped(giver.raw) or guards_data(giver.raw, taker.default_prune)
         is_leaving = is_dropped(giver.raw) or (takes_all and _is_dropped_above(giver, ancestors))
-        if is_leaving or ((is_guarded or takes_all) and _has_dropped(giver, key)):
+        if is_leaving or ((is_guarded or takes_all) and has_dropped(giver, key)):
             givers[key] = owner_of(live[key])
             if is_guarded or any(guards_data(above.raw, taker.default_prune) for above in ancestors if is_leaving):
                 guarded.add(key)
@@ -104,7 +104,7 @@ def find_offers(taker: Component, owners: Mapping[Key, Giver], live: Mapping[Key
     return Offers(givers, frozenset(guarded), frozenset(expected), former_names)
 
 
-def _has_dropped(giver: Component, key: Key) -> bool:
+def has_dropped(giver: Component, key: Key) -> bool:
     """A kept object has no record. Without any records, as after a restore, the manifests may still have the object."""
     if giver.status.operation is None:
         return False

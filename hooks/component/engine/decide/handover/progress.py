@@ -1,13 +1,16 @@
 """Reads from a live Component how far it is with handing its objects over."""
 
+from collections.abc import Iterable, Mapping
+
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.component import confirms_pruning, ready_reason
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.keys import entry_of, record_key
 from hooks.component.model.kinds import SECRET
 from hooks.component.model.names import DROPPED
-from hooks.component.model.status import PendingChange, Phase, Reason
+from hooks.component.model.status import Item, PendingChange, Phase, Reason
 from hooks.component.model.workloads import values_at
 
 
@@ -39,6 +42,12 @@ def unwritten_entries(component: Raw) -> set[str]:
     records = values_at(component, "status", "inventory", "*")
     scheduled = (record_key(record) for record in records if record.get("phase") == Phase.SCHEDULED_FOR_APPLICATION)
     return {*map(entry_of, scheduled), *values_at(component, "status", "pendingChange", "added", "*")}
+
+
+def find_unwritten(dependents: Mapping[Key, Dependent], inventory: Iterable[Item]) -> dict[Key, Dependent]:
+    """Returns the objects that the Component has not written yet, or not since it has dropped them."""
+    written = {item.key for item in inventory if item.is_needed and item.lastAppliedAt}
+    return {key: obj for key, obj in dependents.items() if key not in written and not obj.unmanaged}
 
 
 def recorded_objects(component: Raw) -> set[Key]:

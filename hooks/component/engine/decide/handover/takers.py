@@ -64,6 +64,11 @@ class Takers(NamedTuple):
     for_late: str = ""
     """If a Component is late, the reason why all objects are kept."""
 
+    def find_kept(self, dropped: Iterable[Key]) -> dict[Key, str]:
+        """Returns the objects that another Component claims or may claim, each with the reason."""
+        reasons = {key: self.claims.get(key) or self.for_late or self.possible.get(key) for key in dropped}
+        return {key: reason for key, reason in reasons.items() if reason}
+
 
 NO_TAKERS = Takers()
 
@@ -94,6 +99,7 @@ def peer_summary(plural: str, component: Raw) -> Raw:
     summary["spec"] |= {name: dig(component, "spec", name) for name in _SPEC_FIELDS}
     status = {name: dig(component, "status", name) for name in _STATUS_FIELDS}
     status["operation"] = {"processingDigest": dig(component, "status", "operation", "processingDigest")}
+    status["gate"] = {name: bool(dig(component, "status", "gate", name)) for name in ("rules", "waiting")}
     status["conditions"] = [
         {name: condition.get(name) for name in ("type", "reason")}
         for condition in dig(component, "status", "conditions") or ()

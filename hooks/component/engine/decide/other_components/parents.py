@@ -48,17 +48,22 @@ def must_wait_for_parent(child: Raw, parent: Raw, digest: str | None, waited: ti
 
 
 def is_held_by_parent(child: Raw, parent: Raw, digest: str | None) -> bool:
-    """Says whether the parent has a waiting release that changes the child, or has yet to apply that release to it."""
+    """Says whether the parent has a waiting release that changes the child, or has yet to apply that release to it.
+
+    The same holds while an earlier wave of the parent waits at the gate of another child.
+    """
     if not follows_same_source(parent, child):
         return False
     name = component_key_of(child)
     waiting = waiting_release(parent)
     if waiting and entry_of(name) in waiting.children:
         return True
-    if dig(child, "status", "gate", "waiting", "heldBy") != component_key_of(parent).path:
-        return False
+    was_held: bool = dig(child, "status", "gate", "waiting", "heldBy") == component_key_of(parent).path
     if not _has_decided(parent, digest):
-        return True
+        return was_held
+    waits_for_other_child = has_rendered(parent) and ready_reason(parent) == Reason.WAITING_FOR_RELEASE
+    if not (was_held or waits_for_other_child):
+        return False
     record = record_of(name, parent)
     return bool(record) and record.get("digest") != applied_digest(child)
 

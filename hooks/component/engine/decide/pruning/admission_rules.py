@@ -24,7 +24,7 @@ _GROUP = "admissionregistration.k8s.io"
 _POLICY = (_GROUP, "ValidatingAdmissionPolicy")
 _BINDING = (_GROUP, "ValidatingAdmissionPolicyBinding")
 _LIMIT_KINDS = frozenset({("", "LimitRange"), ("", "ResourceQuota")})
-_RULE_KINDS = {
+RULE_KINDS = {
     *WEBHOOK_KINDS,
     *_LIMIT_KINDS,
     _POLICY,
@@ -51,7 +51,7 @@ def prune_admission_rules(inventory: Sequence[Item], snapshot: Snapshot) -> tupl
 
 def find_due_rules(inventory: Sequence[Item], snapshot: Snapshot) -> tuple[list[Key], dict[Key, Dependent]]:
     """Returns the dropped rules that wait for no wave, and the quotas and LimitRanges that replace dropped ones."""
-    rules = [item for item in inventory if item.key[:2] in _RULE_KINDS]
+    rules = [item for item in inventory if item.key[:2] in RULE_KINDS]
     if Prune.NOT_EARLY in snapshot.rules.prune or all(item.is_needed for item in rules):
         return [], {}
     dropped = find_dropped(inventory, snapshot)
@@ -59,7 +59,7 @@ def find_due_rules(inventory: Sequence[Item], snapshot: Snapshot) -> tuple[list[
     due = []
     limits: dict[Key, Dependent] = {}
     for item in dropped:
-        if item.key[:2] not in _RULE_KINDS or item.key in snapshot.refused_ahead:
+        if item.key[:2] not in RULE_KINDS or item.key in snapshot.refused_ahead:
             continue
         replacements = [other.key for other in rules if _may_replace(other, item, snapshot)]
         if item.key[:2] in _LIMIT_KINDS:
@@ -98,8 +98,8 @@ def find_corrections(refusals: Iterable[str], plan: Plan, snapshot: Snapshot) ->
 
     Otherwise these changes come late in the wave, because a new webhook has no server yet.
     """
-    corrections = [step for step in plan.changes if step.item.key[:2] in _RULE_KINDS]
-    dropped = (item.key for item in plan.inventory if not item.is_needed and item.key[:2] in _RULE_KINDS)
+    corrections = [step for step in plan.changes if step.item.key[:2] in RULE_KINDS]
+    dropped = (item.key for item in plan.inventory if not item.is_needed and item.key[:2] in RULE_KINDS)
     outdated = (snapshot.live.get(key) for key in (*dropped, *(step.item.key for step in corrections)))
     names = {name for rule in outdated if rule for name in _names_of(rule)}
     is_refused = any(name in names for text in refusals for name in _NAME_IN_REFUSAL.findall(text))

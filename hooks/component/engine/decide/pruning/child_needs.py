@@ -89,8 +89,12 @@ def _includes(subject: Raw, binding: Key, namespace: str, account: str | None) -
 def _may_be_needed(key: Key, obj: Raw) -> bool:
     """Says whether any Component could need the object. A binding for people does not count."""
     if key[:2] in BINDING_KINDS:
-        return any(user.get("kind") == "ServiceAccount" or _is_system(user) for user in _subjects(obj))
+        return binds_programs(obj)
     return _is_source(key) or _is_config(key) or key[:2] == SERVICE_ACCOUNT or key.group == RBAC_GROUP
+
+
+def binds_programs(binding: Raw) -> bool:
+    return any(user.get("kind") == "ServiceAccount" or _is_system(user) for user in _subjects(binding))
 
 
 def _subjects(binding: Raw) -> Iterator[Raw]:

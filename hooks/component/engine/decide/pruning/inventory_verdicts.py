@@ -238,7 +238,7 @@ def _find_undecided_taker(deletion: Deletion, item: Item, live: Raw, snapshot: S
     takers = snapshot.takers
     is_irreplaceable = bool(deletion.loss) or item.key in takers.passwords
     reason = takers.for_late or (takers.possible.get(item.key, "") if is_irreplaceable else "")
-    if not reason or deletion.verdict is not Verdict.YES or consent_token(live) in snapshot.policies.tokens:
+    if not reason or deletion.verdict is not Verdict.YES or consent_token(live) in snapshot.policies.answered:
         return ""
     if awaits_reader(item.since, snapshot) or lacks_resource(item.key, live, snapshot.policies.kinds):
         return ""

@@ -47,7 +47,12 @@ from hooks.component.model.component import (
     keeps_history,
     ready_reason,
 )
-from hooks.component.model.confirmation import find_consents, find_deletion_limit, is_deletion_confirmed
+from hooks.component.model.confirmation import (
+    confirmed_tokens,
+    find_consents,
+    find_deletion_limit,
+    is_deletion_confirmed,
+)
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.gitops_annotations import requires_confirmation
 from hooks.component.model.helm import annotations_of
@@ -151,6 +156,8 @@ class DeletePolicies(NamedTuple):
     asked: frozenset[str] = frozenset()
     """The tokens of the open question. It remains open even if it turns out that nothing would be lost."""
     tokens: frozenset[str] = frozenset()
+    answered: frozenset[str] = frozenset()
+    """Those of them that answer a question about a deletion. The others are a part of the approval of a release."""
     keeps_history: bool = False
     """`spec.rollback` asks for a history. The default history does not change when an object is pruned."""
     may_roll_back: bool = False
@@ -193,6 +200,7 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         allows_pruning=allows_deletion_of_data(component.raw, component.default_prune),
         asked=frozenset(component.status.unconfirmed),
         tokens=tokens,
+        answered=frozenset(confirmed_tokens(component)),
         keeps_history=bool(component.spec and component.spec.rollback),
         may_roll_back=keeps_history(component.raw),
         rules=find_rules(operation, component.parent_is_rolled_back),

@@ -8,7 +8,7 @@ All of them wait, because a wrong wait costs a delay, and a wrong deletion an ou
 - A firewall rule whose group stays, unless its removal is part of a replacement.
 
 A child that the commit has not changed counts as having been ready, so a broken application does not keep its parent
-from retiring another one.
+from retiring another one. A child that waits at a gate holds back only what it may need (`waiting_needs`).
 
 With `spec.wait: false`, only data waits once everything is written. `PrunePlanner` deletes the rest, with its guards.
 """

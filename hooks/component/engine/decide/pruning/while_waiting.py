@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from hooks.common.advice import Message
 from hooks.component.engine.decide.applying.not_waiting import advise_not_waiting
-from hooks.component.engine.decide.applying.past_readiness import has_been_ready, has_older_fault
+from hooks.component.engine.decide.applying.past_readiness import has_been_ready, has_older_fault, is_child_at_gate
 from hooks.component.engine.decide.applying.records import without_rollback_marks
 from hooks.component.engine.decide.handover.takers import without_replaced
 from hooks.component.engine.decide.pruning.early_pruning import describe_in_the_way
@@ -28,6 +28,8 @@ def prune_while_waiting(waiting: Plan, passable: Sequence[Item], snapshot: Snaps
         return waiting
     needed = [item for item in waiting.inventory if item.is_needed]
     starting = [item for item in needed if not has_been_ready(item, snapshot)]
+    if snapshot.reads_children:
+        starting = [item for item in starting if not is_child_at_gate(item, snapshot)]
     if stops_for_hooks:  # a hook may need anything, so each object counts as not ready
         waiting, starting = waiting._replace(all_written=False), needed
     if not starting:
@@ -65,6 +67,7 @@ def _with_pruning(waiting: Plan, snapshot: Snapshot) -> Plan:
         remarks=(*waiting.remarks, *pruning.remarks),
         held_back=waiting.held_back,
         has_failure=waiting.has_failure,
+        waits_at_gates=waiting.waits_at_gates,
         unready=waiting.unready if is_over else (),
         must_store=False,  # data that is postponed waits for the end of the upgrade, and not only for the next pass
         retry_at=None,
