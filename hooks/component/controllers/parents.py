@@ -1,21 +1,27 @@
-"""The outcomes of a child Component that depend on what its parent does with the same commit."""
+"""How a parent and its child wait for each other when both read the same commit."""
 
 from contextlib import suppress
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
+from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed, if_readable
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.decide.other_components.parents import (
+    has_yet_to_read,
     is_held_by_parent,
     is_undecided_at_gate,
     must_wait_for_parent,
 )
+from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
+from hooks.component.engine.observe.readiness import ReadinessCheck
+from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.engine.report.outcome import RETRY_DELAY, NextPass, Outcome, Progress, StatusChanges, retrying
 from hooks.component.model import remedies
 from hooks.component.model.component import Component, ready_reason
+from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.owners import owner_of
 from hooks.component.model.parents import parent_of
 from hooks.component.model.resources import COMPONENT
@@ -49,6 +55,22 @@ async def wait_for_parent(component: Component, ports: Ports) -> Outcome | Key |
     cause = f"Waiting for {name}, which may change this Component from the same source"
     delay = min(max(waited.total_seconds() / 2, MIN_POLL_DELAY), RETRY_DELAY)
     return Outcome(State.PROCESSING, Reason.PROCESSING, Message(cause, objects=(name,)), NextPass(delay))
+
+
+def with_reading_children(check: ReadinessCheck, parent: Component, ports: Ports) -> ReadinessCheck:
+    """Distrusts a Ready child for a moment after a commit. Nothing would wake its parent if the commit broke it."""
+    status = parent.status
+    if ports.client.is_preview or status.revisedAt is None or ports.clock.now() > status.revisedAt + USUAL_WAIT:
+        return check
+
+    def check_child(live: Raw, now: datetime) -> ReadinessResult | HintFault:
+        found = check(live, now)
+        is_ready_child = Key.of(live)[:2] == COMPONENT_KIND and isinstance(found, ReadinessResult) and found.ready
+        if is_ready_child and has_yet_to_read(live, parent.raw, status.lastAttemptedDigest):
+            return in_progress("it has not read this version of the source yet")
+        return found
+
+    return check_child
 
 
 def has_waited_long(component: Component, ports: Ports) -> bool:

@@ -22,6 +22,7 @@ from hooks.component.controllers.desired.revision import Desired, knows_delete_h
 from hooks.component.controllers.handover.offers import OfferReader
 from hooks.component.controllers.handover.takers import TakerReader
 from hooks.component.controllers.history import record_revision
+from hooks.component.controllers.parents import with_reading_children
 from hooks.component.controllers.ports import PassContext, Ports
 from hooks.component.controllers.release_stages import BEFORE_HOOKS, StageRunner
 from hooks.component.controllers.stalled import create_missing, is_stalled
@@ -231,7 +232,8 @@ async def ask_about_values(context: PassContext, question: Question) -> Outcome:
 
 
 async def _build_readiness(component: Component, ports: Ports, live: Mapping[Key, Raw]) -> ReadinessCheck:
-    return ports.wrap_readiness(await ports.health.build_check(component, live))
+    check = await ports.health.build_check(component, live)
+    return ports.wrap_readiness(with_reading_children(check, component, ports))
 
 
 def _find_new_objects(component: Component, desired: Desired) -> dict[Key, Dependent]:

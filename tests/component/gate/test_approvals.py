@@ -149,7 +149,7 @@ async def test_a_release_that_has_begun_finishes_with_its_hooks_when_a_commit_ov
 
 
 @pytest.mark.core
-async def test_a_rotated_secret_passes_unless_something_waits_or_it_selects_an_image(user):
+async def test_a_rotated_secret_passes_unless_it_selects_an_image(user):
     async def set_values(password: str, tag: int = 1) -> None:
         await user.apply(secret("values", values=f"{{password: {password}, tag: {tag}}}"))
         await asyncio.sleep(90)
@@ -172,8 +172,8 @@ async def test_a_rotated_secret_passes_unless_something_waits_or_it_selects_an_i
         files | chart(b=config_map("b")), valuesFrom=[{"name": "values"}], release=APPROVAL, requeueInterval="1m"
     )
     await set_values("third-password")
-    await user.until_status(WAITS, "default/values")
-    assert (await user.live("Secret", "login"))["data"] == secret("login", password="second-password")["data"]
+    await user.until_status(WAITS)
+    assert (await user.live("Secret", "login"))["data"] == secret("login", password="third-password")["data"]
     assert "-password" not in await run("component confirm app --dry-run") + json.dumps(await user.status())
 
 

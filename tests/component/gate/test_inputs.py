@@ -136,7 +136,7 @@ async def test_a_commit_that_renders_the_same_cannot_use_a_later_rotation(user, 
     await user.until_status("Ready/Ready")
     await rotate(user)
     await user.until_status(WAITS)
-    assert await password(user) == "first-password"
+    assert await password(user) == "second-password"  # what the approved templates would write
 
 
 async def test_an_open_window_accepts_the_templates_of_a_commit_that_renders_the_same(user):

@@ -243,5 +243,6 @@ async def test_an_unprepared_rollback_keeps_an_object_that_the_rejected_revision
 async def test_a_parent_is_not_ready_with_a_commit_that_breaks_its_grandchild(tmp_path) -> None:
     parents = folder("apps", child("team")) | folder("team", child("shop"))
     async with git_team(tmp_path, parents | folder("shop", config_map("a"))) as team:
-        await team.merge(parents | folder("shop", deployment("web")))
+        with inject(team.cluster.net, KUBE, delay_request(1), matching("GET", "/components/shop$")):
+            await team.merge(parents | folder("shop", deployment("web")))
         assert (await team.user.live("Component", "root"))["status"]["state"] == "Processing"

@@ -11,7 +11,7 @@ from hooks.component.model.annotations import applied_digest
 from hooks.component.model.component import ready_reason
 from hooks.component.model.gate import waiting_release
 from hooks.component.model.keys import component_key_of, entry_of
-from hooks.component.model.parents import follows_same_source, has_rendered, parent_of, record_of
+from hooks.component.model.parents import follows_same_source, has_rendered, is_pinned, parent_of, record_of
 from hooks.component.model.status import Phase, Reason, State
 
 MAX_PARENT_WAIT = timedelta(seconds=30)
@@ -45,6 +45,13 @@ def must_wait_for_parent(child: Raw, parent: Raw, digest: str | None, waited: ti
         return False
     # The parent has dropped the child, holds its new spec back in a wave, or has written it since the child was read.
     return waited < (timeout if record.get("phase") == Phase.SCHEDULED_FOR_APPLICATION else MAX_PARENT_WAIT)
+
+
+def has_yet_to_read(child: Raw, parent: Raw, digest: str | None) -> bool:
+    """Says whether a child is about to read the files that its parent has, so that its status says nothing yet."""
+    is_following = not (is_pinned(child) or dig(child, "spec", "suspend")) and follows_same_source(parent, child)
+    is_child = parent_of(child) == component_key_of(parent)
+    return is_child and is_following and dig(child, "status", "lastAttemptedDigest") != digest
 
 
 def is_held_by_parent(child: Raw, parent: Raw, digest: str | None) -> bool:
