@@ -15,7 +15,6 @@ from hooks.cli.connection.published_settings import read_published_settings
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, if_readable
-from hooks.component.model.resources import COMPONENT
 from hooks.kube.responses import json_body
 from hooks.kube.transport import JSON
 
@@ -40,8 +39,6 @@ def write_of(command: Sequence[str]) -> Write | None:
         case ("kubectl", "aruba", name, target, *_) if name in _PATCHING_COMMANDS:
             kind = target.partition("/")[0].removesuffix(f".{GROUP}")
             return Write("patch", f"{kind}.{GROUP}", namespace)
-        case ("kubectl", "component", "undelete", *_):
-            return Write("patch", f"{COMPONENT.kind.lower()}.{COMPONENT.group}", namespace, "status")
         case ("kubectl", "create", "namespace", *_):
             return Write("create", "namespace", "")
         case ("kubectl", name, target, *_) if name in _KUBECTL_VERBS:

@@ -26,7 +26,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     help_text = "keep the data instead of deleting it. The operators stop managing it, and it may still be billed"
     answer.add_argument("--keep", action="store_true", help=help_text)
     answer.add_argument("--dry-run", action="store_true", help="only show what is waiting and what would be lost")
-    help_text = "let the approved release begin although its window is closed"
+    help_text = "let the approved release begin although its window is closed, or a parent or dependency waits"
     parser.add_argument("--now", action="store_true", help=help_text)
     add_output(parser)
     add_scope(parser)

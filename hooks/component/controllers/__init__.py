@@ -21,8 +21,8 @@ A pass rolls out the first of these:
 1. The revision of the history to which a rollback leads, with the current passwords (`rollback`).
 2. The render of the source, if it is valid, has passed the gate, and may take its new objects.
 3. The revision that has passed the gate, if the source has moved on before it could begin (`gate`).
-4. The running revision (`running`), from the release Secret or the gate's copy. It prunes only behind a gate, and if
-   the source can be read. Elsewhere, the commit that cannot be applied may need the dropped objects again.
+4. The running revision (`running`), from the release Secret or the gate's copy. It gets new passwords and prunes only
+   behind a gate, and if the source can be read. Elsewhere, the blocked commit may need the dropped objects again.
 
 An operation enters the status only together with its revision, so the running revision is never older than what was
 written, and no repair undoes a half-applied release. A rollback is the exception: until it has left its first stage,

@@ -41,7 +41,8 @@ async def remove_used_approval(component: Component, outcome: Outcome, ports: Po
         return
     gates = [gate for gate in (status.gate, outcome.changes.gate) if gate]
     is_waiting = any(gate.waiting or gate.loosening for gate in gates)
-    has_begun = status.operation is not None and status.operation.revision >= (status.approvals[-1].revision or 0)
+    operation = outcome.changes.operation or status.operation
+    has_begun = operation is not None and operation.revision >= (status.approvals[-1].revision or 0)
     if has_begun and not is_waiting:
         with suppress(RequestFailed):  # the next pass tries again
             await _annotate(component, APPROVE, None, ports)

@@ -1,5 +1,6 @@
 """Reads the approval of a Component, and what waits at its gate."""
 
+import json
 from typing import NamedTuple
 
 from hooks.common.kube_types.conditions import ready_condition
@@ -69,7 +70,13 @@ def read_approval(component: Raw) -> Approval:
     words = tuple(split_tokens(text))
     entries = dig(component, "metadata", "managedFields") or ()
     is_ignored = bool(words) and not any(map(_is_annotation_by_hand, entries))
-    return Approval(words, is_ignored, one_line(name, _MAX_NAME_LENGTH) or None)
+    return Approval(words, is_ignored, _as_printable(name) or None)
+
+
+def _as_printable(name: str) -> str:
+    """Quotes a name that cannot be shown as it is, so that it never looks like that of another user."""
+    is_printable = name == one_line(name, _MAX_NAME_LENGTH)
+    return name if is_printable else one_line(json.dumps(name), _MAX_NAME_LENGTH)
 
 
 def is_used(record: ApprovalRecord) -> bool:

@@ -6,6 +6,7 @@ import asyncio
 
 import pytest
 
+from hooks.component.model.gate import read_approval
 from hooks.component.model.names import APPROVE
 from tests.support.component.backups import back_up, restore
 from tests.support.component.commands import Commands, fake_host
@@ -93,7 +94,7 @@ async def test_a_restore_keeps_the_approvals_and_the_rules_whose_removal_waits(c
         user = restored.user()
         await user.until_status("Ready/WaitingForApproval", "loosens the gate")
         assert (await config_map_text(user), (await user.status())["approvals"]) == ("1", records)
-        assert not any("approved by" in message for message in await user.event_messages())
+        assert [text for text in await user.event_messages() if "Revision 1" in text] == []
 
 
 @pytest.mark.parametrize("changes_hook", [False, pytest.param(True, marks=quick)])
@@ -110,3 +111,9 @@ async def test_the_revert_after_a_rollback_needs_no_approval_unless_it_changes_a
         await pipeline.merge(files("1", "job:2" if changes_hook else "job:1"), wait=20)
         expected = "Pending/RolledBack" if changes_hook else "Ready/Ready"
         assert (await state(pipeline), runs.take_started()) == (expected, [])
+
+
+@quick
+@pytest.mark.parametrize(("name", "shown"), [("Zoë Doe", "Zoë Doe"), ("alice ", '"alice "'), ("", None)])
+def test_a_name_never_looks_like_that_of_another_user(name, shown):
+    assert read_approval({"metadata": {"annotations": {APPROVE: f"release:1,by:{name}"}}}).by == shown

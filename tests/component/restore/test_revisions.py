@@ -19,7 +19,7 @@ from tests.support.component.rollbacks import config_map_text, history_secrets, 
 from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.runs import hook_job
 from tests.support.component.user import blueprint, component, config_map
-from tests.support.faults import KUBE, Injection
+from tests.support.faults import KUBE, Injection, delay_request, inject, matching
 from tests.support.rendering import chart
 
 quick = pytest.mark.quick

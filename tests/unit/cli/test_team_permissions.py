@@ -70,7 +70,7 @@ async def test_advice_that_changes_a_cloud_object_uses_the_account_or_names_the_
 
 @pytest.mark.parametrize(
     "line",
-    ["kubectl annotate namespace/blue a=b", "kubectl create namespace red", "kubectl component undelete web -n blue"],
+    ["kubectl annotate namespace/blue a=b", "kubectl create namespace red"],
 )
 async def test_advice_beyond_the_team_names_the_administrator(line):
     assert await advise(TeamCluster(), line) == f"To continue, ask a cluster administrator to run `{line}`"
