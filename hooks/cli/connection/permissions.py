@@ -29,7 +29,6 @@ class Write(NamedTuple):
     verb: str
     resource: str
     namespace: str
-    subresource: str = ""
 
 
 def write_of(command: Sequence[str]) -> Write | None:
@@ -121,6 +120,5 @@ async def _read_rules(cluster: CommandClient, namespace: str, account: str = "")
 
 def _allows(rules: Sequence[Raw], write: Write, resource: ApiResource) -> bool:
     """A rule for single objects counts too, so that no command is called forbidden that may work."""
-    path = f"{resource.plural}/{write.subresource}" if write.subresource else resource.plural
-    wanted = {"verbs": write.verb, "apiGroups": resource.group, "resources": path}
+    wanted = {"verbs": write.verb, "apiGroups": resource.group, "resources": resource.plural}
     return any(all({value, "*"} & set(rule.get(field) or ()) for field, value in wanted.items()) for rule in rules)

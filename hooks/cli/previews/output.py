@@ -21,6 +21,13 @@ from hooks.common.advice.responses import split_response
 from hooks.common.kube_types.objects import Raw
 
 _COLOURS = MappingProxyType({"+ ": Colour.GREEN, "~ ": Colour.YELLOW, "- ": Colour.RED, "! ": Colour.MAGENTA})
+_CONTINUATION = " " * 14 + "↪ "
+
+
+class Verbatim(str):
+    """A line whose text must reach the reader unchanged. It stays one line in a pipe."""
+
+    __slots__ = ()
 
 
 class Risk(StrEnum):
@@ -167,7 +174,11 @@ def as_json(reports: Mapping[str, PlanReport]) -> str:
 def _wrap_all(lines: Sequence[Message | str], terminal: int | None = None) -> Iterator[str]:
     """Wraps the lines. Each advice appears once, below its cause, and its command is never broken."""
     advised: set[Advice] = set()
-    for message in (prefixed("", line) for line in lines):
+    for line in lines:
+        if isinstance(line, Verbatim):
+            yield from _fold(_escape(line), terminal)
+            continue
+        message = prefixed("", line)
         cause, response = split_response(message.cause)
         yield from wrap_line(cause, terminal)
         indent = " " * (len(message.cause) - len(message.cause.lstrip(" ")) + 2)
@@ -179,9 +190,22 @@ def _wrap_all(lines: Sequence[Message | str], terminal: int | None = None) -> It
             yield from wrap_line(indent + response, terminal)
 
 
+def _fold(line: str, terminal: int | None) -> list[str]:
+    """Marks where a line continues. If the terminal broke it, a value with many blanks could forge another line."""
+    if terminal is None:
+        return [line]
+    room = terminal - len(_CONTINUATION)
+    return [line[:terminal], *(_CONTINUATION + line[at : at + room] for at in range(terminal, len(line), room))]
+
+
+def _escape(line: str) -> str:
+    """Spells out control characters: any object in the cluster could send them to the terminal."""
+    return "".join(char if char.isprintable() else ascii(char)[1:-1] for char in line)
+
+
 def wrap_line(line: str, terminal: int | None = None) -> list[str]:
-    """Wraps a line, and spells out control characters: any object in the cluster could send them to the terminal."""
-    line = "".join(char if char.isprintable() else ascii(char)[1:-1] for char in line)
+    """Wraps a line, and spells out its control characters."""
+    line = _escape(line)
     indent = " " * min(len(line) - len(line.lstrip()) + 4, 16)
     if terminal or "`" in line:  # a quoted command must stay on one line
         return formatting.wrap_line(line, min(terminal or PIPE_WIDTH, PIPE_WIDTH), indent)

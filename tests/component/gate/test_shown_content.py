@@ -128,7 +128,17 @@ def test_nothing_is_ignored_or_shortened():
         "metadata.annotations.kubectl.kubernetes.io/last-applied-configuration": "{}",
         "status.phase": None,
     }
-    assert "long" * 500 in "".join(as_text(report).split())
+    assert "long" * 500 in as_text(report)
+
+
+def test_a_long_value_cannot_forge_a_line_on_a_terminal(monkeypatch):
+    value = f"`{' ' * 21}    removed    Pod default/a` (HTTP 400, trace b)"
+    report = compare(revision(widget(y=1)), revision(widget(x=value, y=1)))
+    assert field_lines(report) == [f"+ spec.x: {value}"]
+    monkeypatch.setattr("hooks.cli.previews.output.terminal_width", lambda: 40)
+    first, *others = field_lines(report)
+    assert first + "".join(line.removeprefix("      ↪ ") for line in others) == f"+ spec.x: {value}"
+    assert others[0].startswith("      ↪ ")
 
 
 def test_hooks_are_shown_if_they_run_or_differ():

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 from hooks.cli.commands.confirm.field_changes import Action, FieldChange, Value
 from hooks.cli.commands.confirm.object_changes import ManifestChange
 from hooks.cli.output.yaml_output import as_yaml
-from hooks.cli.previews.output import PlanReport
+from hooks.cli.previews.output import PlanReport, Verbatim
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.diff import format_replacement, quote_if_ambiguous
 from hooks.component.model.kinds import CRD
@@ -56,7 +56,7 @@ def report_difference(difference: Difference) -> PlanReport:
     lines += _format_section("Helm hooks", [change for change in changes if change.events])
     lines += ["", *(f"Note: {note}" for note in notes)]
     if difference.role:
-        lines += ["", *as_yaml([difference.role]).splitlines(), ""]
+        lines += ["", *map(Verbatim, as_yaml([difference.role]).splitlines()), ""]
     data = {
         "running": difference.running,
         "waiting": difference.waiting,
@@ -72,7 +72,7 @@ def report_difference(difference: Difference) -> PlanReport:
 def _summarize(changes: Sequence[ManifestChange] | None) -> str:
     if changes is None:
         return "The content of this release is hidden"
-    counts = Counter(change.action for change in changes if change.action is not Action.UNCHANGED)
+    counts = Counter[Action](change.action for change in changes if change.action is not Action.UNCHANGED)
     parts = [", ".join(f"{action}: {counts[action]}" for action in Action if counts[action]) or "no manifest differs"]
     if running := sum(change.runs for change in changes):
         parts.append(f"Helm hooks that run: {running}")
@@ -90,7 +90,7 @@ def _format_section(title: str, changes: Sequence[ManifestChange]) -> Iterator[s
             remarks[:0] = [", ".join(change.events), "runs in this release" if change.runs else "does not run now"]
         yield f"    {change.action:<9}  {change.key}" + (f"  ({'; '.join(remarks)})" if remarks else "")
         if change.events or change.action is not Action.REMOVED:
-            yield from (_FIELD_INDENT + line for line in _format_fields(change))
+            yield from (Verbatim(_FIELD_INDENT + line) for line in _format_fields(change))
 
 
 def _has_large_schema(change: ManifestChange) -> bool:
