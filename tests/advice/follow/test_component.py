@@ -799,6 +799,16 @@ async def release_outside_its_window(problem: Problem) -> None:
     await _change_behind_gate(problem, {"windows": [{"schedule": "0 0 1 1 *", "duration": "1h"}]})
 
 
+async def release_behind_a_dependency(problem: Problem) -> None:
+    await problem.install(OLD)
+    await problem.user.apply(component("db", sourceRef={"blueprint": {"name": "app"}}, namespace="db"))
+    await problem.user.until_state("Ready", "db")
+    await problem.user.patch("Component", "db", {"spec": {"release": APPROVAL}})
+    await problem.edit({"spec": {"dependencies": [{"name": "db"}]}})
+    await problem.until(problem.is_ready)
+    await problem.set_manifests(NEW)
+
+
 async def _change_behind_gate(problem: Problem, rules: object) -> None:
     await problem.install(OLD, VOLUME)
     await problem.edit({"spec": {"release": rules}})
@@ -1037,6 +1047,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(remedies.CANCEL_ROLLBACK, unknown_revision),
         Row(remedies.APPROVE_RELEASE, release_without_approval, solved=has_text("new"), run=answer_yes),
         Row(remedies.PASS_WINDOW, release_outside_its_window, solved=has_text("new"), run=answer_yes),
+        Row(remedies.PASS_OTHER_RELEASE, release_behind_a_dependency, solved=has_text("new"), run=answer_yes),
         Row(remedies.CONFIRM_MOVE, other_cluster, solved=has_text("old")),
         Row(remedies.GRANT_CLOUD_ROLE, account_without_cloud_role),
         Row(remedies.MINIFY_KUBECONFIG, large_kubeconfig, run=store_output),

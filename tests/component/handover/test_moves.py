@@ -167,7 +167,7 @@ async def test_objects_are_kept_for_a_component_that_cannot_take_them_yet_and_ot
         await team.merge(repository("right", **obstacle))
         assert moved_uids(await team.uids()) == uids
         assert (await team.states())["left"] == "Ready"
-        assert f"{PVC} default/data is kept until Component default/right has" in await team.message("left")
+        assert re.search(f"{PVC} default/data is kept until [^;]*Component default/right", await team.message("left"))
         assert output.verbs["retired"] == "delete"
         assert output.verbs["data"] in ("hold", "adopt"), output.text
 

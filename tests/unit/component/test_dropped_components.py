@@ -58,5 +58,5 @@ async def test_an_unreadable_predecessor_does_not_count_as_missing():
 async def test_the_offer_is_read_from_the_owner_and_not_from_its_namesake(namespace, is_offered):
     stores = PreparedStores(component(name="other", namespace=namespace, labels={DROPPED: "true"}).raw)
     state = snapshot((), [TAKEN])
-    offers = await OfferReader(component(), stores).read(state.dependents, state.live, OURS)
+    offers = await OfferReader(component(), stores, 1).read(state.dependents, state.live, OURS)
     assert offers.allows(TAKEN) == is_offered

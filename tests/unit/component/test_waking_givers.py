@@ -28,7 +28,7 @@ async def test_dropped_components_are_woken_if_the_status_lacks_an_adoption(owne
     ports = SimpleNamespace(
         client=SimpleNamespace(list=AsyncMock(return_value=[GIVER])), labels=SimpleNamespace(wake_if_possible=wake)
     )
-    offers = OfferReader(taker, ports)
+    offers = OfferReader(taker, ports, 1)
     await offers.read({}, {Key.of(obj): obj}, OURS)
     await offers.wake_givers()
     assert [list(call.args[0]) for call in wake.call_args_list] == ([[GIVER]] if wakes else [])

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Container, Mapping, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
 
@@ -28,14 +28,16 @@ from hooks.component.model.status import OperationStage, Reason, State
 _LONG_AGO = datetime.min.replace(tzinfo=UTC)
 
 
-async def read_held_components(owner: Component, peers: Sequence[Raw], ports: Ports) -> list[HeldComponent]:
+async def read_held_components(
+    owner: Component, dropped: Container[Key], peers: Sequence[Raw], ports: Ports
+) -> list[HeldComponent]:
     """`peers` are the listed Components that stay. A plan finds none, because it passes every gate."""
     if ports.client.is_preview:
         return []
     by_name = {component_key_of(raw): raw for raw in peers}
     own_name, now = component_key_of(owner.raw), ports.clock.now()
-    has_just_dropped = any(item.since and now < item.since + OFFER_TIME for item in owner.status.inventory)
-    is_early = has_just_dropped or all(item.is_needed for item in owner.status.inventory)
+    times = (item.since or now for item in owner.status.inventory if item.key in dropped)
+    is_early = not owner.has_gate and any(now < time + OFFER_TIME for time in times)
     related = (raw for raw in peers if own_name in dependency_names(raw) or own_name in _list_above(raw, by_name))
     names = [component_key_of(raw) for raw in related if _may_be_held(raw, owner, is_early=is_early)]
     if not owner.checked_spec.kubeConfig:  # a setting can limit the list to the owner's Namespace

@@ -270,8 +270,9 @@ def test_any_prune_policy_other_than_automatic_asks_for_consent(value, asks):
 def test_the_policies_have_the_kinds_the_age_and_the_consents_of_the_component():
     metadata = {"creationTimestamp": format_time(NOW), "annotations": {names.CONFIRM: "one,two"}}
     found = delete_policies(component(spec={"rollback": {"history": 2}}, **metadata), KINDS)
+    tokens = {"one", "two"}
     assert found == policies(
-        created=NOW, tokens={"one", "two"}, keeps_history=True, may_roll_back=True, has_default_prune=True
+        created=NOW, tokens=tokens, answered=tokens, keeps_history=True, may_roll_back=True, has_default_prune=True
     )
 
 
