@@ -41,6 +41,11 @@ class Result:
     def log(self, text: str) -> None:
         self.timeline.append(f"{asyncio.get_running_loop().time():8.2f} {text}")
 
+    def fail(self, problem: str) -> None:
+        """Adds a problem, and lets the seed continue."""
+        self.log(f"VIOLATION {problem}")
+        self.problems.append(problem)
+
     def check_operator_log(self, log: StringIO) -> None:
         """Adds the first errors that an operator has logged to the problems."""
         errors = [line for line in log.getvalue().splitlines() if json.loads(line)["level"] == "ERROR"]

@@ -23,7 +23,7 @@ from tests.properties.preview_campaign.observer import Observer
 from tests.support.artifacts import ArtifactServer, FakeSourceController, minimal_crd
 from tests.support.component.cluster import KUBE
 from tests.support.component.commands import Commands, fake_host
-from tests.support.component.running import running_components
+from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.user import User
 from tests.support.system import running_system
 from tests.support.types import Object
@@ -53,6 +53,8 @@ class Environment(NamedTuple):
     patience: Patience = Patience()
     watch: Callable[[Callable[[str, Object | None, Object], None]], None] | None = None
     """Registers a function that gets the verb, the old and the new object of each write."""
+    cluster: ComponentSystem | None = None
+    """The simulated cluster. There is none on a real API server."""
 
 
 @asynccontextmanager
@@ -77,7 +79,8 @@ async def simulated_environment(history: History, result: Result) -> AsyncIterat
         user = await log_in(history, admin, client)
         commands = Commands(user, fake_host(cluster.net, user_environ(history, system)))
         checkout = Path(stack.enter_context(TemporaryDirectory())) / "repository"
-        yield Environment(admin, commands, flux, system, replicas, observer, checkout, watch=partial(_watch, cluster))
+        watch = partial(_watch, cluster)
+        yield Environment(admin, commands, flux, system, replicas, observer, checkout, watch=watch, cluster=cluster)
         result.digest = traffic.digest
         result.check_operator_log(cluster.log)
         if system:

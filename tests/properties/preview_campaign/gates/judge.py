@@ -11,17 +11,12 @@ from math import inf
 from hooks.common.clock import Clock
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import dig
-from hooks.component.model.names import DIGEST
 from tests.properties.driver.result import Result
 from tests.properties.preview_campaign.gates.repository import CHILD, NAME, VERSION
+from tests.properties.preview_campaign.gates.windows import has_window
+from tests.properties.preview_campaign.gates.writes import current_writer, is_applied, is_removal, is_rolling_back
 from tests.support.types import Object
 
-WINDOW_PERIOD, FIRST_OPENING, WINDOW_LENGTH = 240, 120, 60
-"""Seconds. The clock begins at a full hour."""
-WINDOWS = [
-    {"schedule": f"{second // 60} * * * *", "duration": f"{WINDOW_LENGTH}s", "timeZone": "Europe/Rome"}
-    for second in range(FIRST_OPENING, 3600, WINDOW_PERIOD)
-]
 TIMEOUT = 45
 PASS_TIME = 5.0
 """A pass that has read a commit can decide about it a moment after the next commit."""
@@ -43,6 +38,7 @@ class Judge:
         """The version whose release has begun last."""
         self.has_rolled_back = False
         self.volume_may_go = False
+        self.started_hooks = 0
         self._clock = clock
         self._result = result
         self._commits: list[Candidacy] = []
@@ -81,18 +77,26 @@ class Judge:
     def record(self, verb: str, old: Object | None, obj: Object) -> None:
         kind, name = obj["kind"], obj["metadata"]["name"]
         if (kind, name) == ("Component", NAME):
-            self._is_rolling_back = dig(obj, "status", "operation", "rollback") is not None
+            self._is_rolling_back = is_rolling_back(obj)
             self.has_rolled_back |= self._is_rolling_back
             self._check_timeout(old, obj)
-        elif (kind, name) == ("ConfigMap", CHILD) and verb != "DELETED":
+        if not (current_writer() and is_applied(obj)):
+            return
+        if (kind, name) == ("ConfigMap", CHILD) and verb != "DELETED":
             self._check_child(obj["data"]["text"])
-        elif (kind, name, verb) == ("PersistentVolumeClaim", "volume", "DELETED") and not self.volume_may_go:
-            self._fail("the volume was deleted, although no answer has listed it")
-        if dig(obj, "metadata", "annotations", DIGEST) and verb != "DELETED":  # the operator has applied it
+        elif (kind, verb) == ("Job", "ADDED"):
+            self.started_hooks += 1
+        elif kind == "PersistentVolumeClaim" and is_removal(verb, old, obj):
+            self._check_loss()
+        if verb != "DELETED":
             self._check_words(obj)
         number = dig(obj, "metadata", "annotations", VERSION)
         if number and verb != "DELETED" and number != dig(old, "metadata", "annotations", VERSION):
             self._check_version(int(number), f"{kind} {name}")
+
+    def _check_loss(self) -> None:
+        if not self.volume_may_go:
+            self._result.fail("the volume was deleted, although no answer has listed it")
 
     def _check_words(self, obj: Object) -> None:
         data = obj.get("data", {}).values() if obj["kind"] == "Secret" else ()
@@ -102,21 +106,23 @@ class Judge:
             since = self._withheld.pop(word)
             if self.rules.get("approval"):
                 since = self._last_approval if self._last_approval >= since else inf
-            if since == inf or not self._has_window(since, self._clock.monotonic()):
-                self._fail(f"{obj['kind']} {obj['metadata']['name']} got {word}, which has not passed the gate")
+            if since == inf or not has_window(self.rules, since, self._clock.monotonic()):
+                self._result.fail(f"{obj['kind']} {obj['metadata']['name']} got {word}, which has not passed the gate")
 
     def _check_timeout(self, old: Object | None, component: Object) -> None:
         """Each release has the whole timeout, also if it replaces one that has used up its own."""
         was_late, is_late = (ready_condition(obj or {}).get("reason") == "Timeout" for obj in (old, component))
         if is_late and not was_late and self._clock.monotonic() < self._began_at + TIMEOUT - PASS_TIME:
-            self._fail(f"version {self.running} has timed out early")
+            self._result.fail(f"version {self.running} has timed out early")
 
     def _check_version(self, number: int, subject: str) -> None:
         if number == self.running:
             return
         is_rollback = self._is_rolling_back and number in self._released
         if not (is_rollback or self._may_begin(number)):
-            self._fail(f"{subject} got version {number}, which has not passed the gate; {self.running} was running")
+            self._result.fail(
+                f"{subject} got version {number}, which has not passed the gate; {self.running} was running"
+            )
         self._result.log(f"version {number} begins{' as a rollback' * is_rollback}")
         self._result.counts["rollbacks" if is_rollback else "releases"] += 1
         self.running, self._began_at = number, self._clock.monotonic()
@@ -131,19 +137,10 @@ class Judge:
         since = self._approved.get(number, inf) if self.rules.get("approval") else 0.0
         now = self._clock.monotonic()
         periods = [(max(since, item.start), min(now, item.end)) for item in self._commits if item.number == number]
-        return any(start <= end and self._has_window(start, end) for start, end in periods)
-
-    def _has_window(self, start: float, end: float) -> bool:
-        since_opening = (start - FIRST_OPENING) % WINDOW_PERIOD
-        is_open = since_opening < WINDOW_LENGTH or since_opening + end - start >= WINDOW_PERIOD
-        return is_open or not self.rules.get("windows")
+        return any(start <= end and has_window(self.rules, start, end) for start, end in periods)
 
     def _check_child(self, text: str) -> None:
         """A rollback of the parent restores the child's spec but not its files, as it does without a gate."""
         files, spec = re.findall(r"\d+", text)
         if files != spec and not self.has_rolled_back:
-            self._fail(f"the child has applied {text}")
-
-    def _fail(self, problem: str) -> None:
-        self._result.log(f"VIOLATION {problem}")
-        self._result.problems.append(problem)
+            self._result.fail(f"the child has applied {text}")

@@ -8,6 +8,8 @@ from typing import NamedTuple
 import yaml
 
 from hooks.component.model.names import PREFIX
+from tests.properties.preview_campaign.gates import passwords
+from tests.properties.preview_campaign.gates.writes import MAIN, mark
 from tests.support.artifacts import Repository
 from tests.support.component.app import deployment
 from tests.support.component.rollbacks import claim
@@ -34,6 +36,8 @@ class Shape(NamedTuple):
     has_child: bool
     follows_operation: bool
     """The templates use the number and the time of the release."""
+    has_checksum: bool
+    """A new password restarts the Pods."""
 
 
 class Version(NamedTuple):
@@ -41,6 +45,8 @@ class Version(NamedTuple):
     takes: str = "1s"
     """The time in which its Deployment becomes ready, or `never`."""
     has_volume: bool = False
+    has_script: bool = False
+    """It has a ConfigMap with a long line, which ends with a mark."""
     has_inputs: bool = False
     """It has the templates that use `SECRET_INPUTS` and `OTHER_INPUTS`."""
     dormant_words: tuple[str, ...] = ()
@@ -49,7 +55,12 @@ class Version(NamedTuple):
     @property
     def settings(self) -> str:
         """A text that only every second version changes."""
-        return f"settings {self.number // 2}"
+        return mark(self.number // 2, "settings")
+
+
+def dormant_text(word: str) -> str:
+    """Returns what a dormant template writes. It lacks the word, so replacing a password cannot produce it."""
+    return word.replace("word-", "dormant-")
 
 
 def _secret(name: str, **texts: str) -> str:
@@ -65,35 +76,51 @@ def _input_templates(dormant_words: tuple[str, ...]) -> dict[str, str]:
         return f"{{{{ if $in.{name} }}}}\n{manifest.replace('WORD', value(name))}{{{{ end }}}}"
 
     tokens = "(list $in.token $in.foundToken)"
-    dormant = "".join(f'{{{{ if has "{word}" {tokens} }}}}dormant-{word}{{{{ end }}}}' for word in dormant_words)
+    dormant = "".join(f'{{{{ if has "{word}" {tokens} }}}}{dormant_text(word)}{{{{ end }}}}' for word in dormant_words)
     client = yaml.safe_load(deployment("client", ready_after="1s"))
     client["spec"]["template"]["metadata"]["annotations"] = {"checksum": "CHECKSUM", "sidecar": "SIDECAR"}
     checksum = "{{ print $in.token $in.foundToken | sha256sum | quote }}"
     templates = {
         "tokens": _secret("tokens", token=value("token"), found=value("foundToken"), dormant=f"is {dormant}"),
         "client": yaml.safe_dump(client).replace("CHECKSUM", checksum).replace("SIDECAR", value("sidecar")),
-        "options": config_map("options", text="TEXT").replace("TEXT", value("setting") + value("foundSetting")),
+        "options": config_map("options", text="TEXT").replace("TEXT", value("setting")),
+        "found": config_map("found", text="TEXT").replace("TEXT", value("foundSetting")),
         "task": optional("hook", hook_job("task", "post-upgrade").replace("job:1", "job:WORD")),
         "extra": optional("foundObject", config_map("extra", text="WORD")),
     }
     return {name: _INPUTS + text for name, text in templates.items()}
 
 
+def _server(shape: Shape, version: Version) -> str:
+    text = deployment("server", ready_after=version.takes, apply_order=1, version=version.number)
+    server = yaml.safe_load(text.replace("app:1", f"app:{mark(version.number, 'image')}"))
+    if shape.has_checksum:
+        server["spec"]["template"]["metadata"]["annotations"] = {"checksum": "CHECKSUM"}
+    return yaml.safe_dump(server).replace("CHECKSUM", "{{ .Values.password | sha256sum | quote }}")
+
+
+def _hook(name: str, events: str, takes: str, number: int) -> str:
+    job = yaml.safe_load(hook_job(name, events, takes=takes, version=number))
+    job["spec"]["template"]["spec"]["containers"][0]["args"] = ["migrate", mark(number, name)]
+    return yaml.safe_dump(job)
+
+
 def files_of(shape: Shape, version: Version, unused: int = 0, *, is_broken: bool = False) -> dict[str, str]:
     """`unused` changes the values and the files, but not the manifests."""
     number = version.number
     stamp = " {{ .Release.Revision }} {{ now | unixEpoch }}" if shape.follows_operation else ""
-    workload = deployment("server", ready_after=version.takes, apply_order=1, version=number)
     templates = {
-        "first": config_map("first", text=f"v{number}.{stamp}", version=number),
-        "password": _secret("password", text="is {{ .Values.password }}"),
+        "first": config_map("first", text=f"{mark(number, MAIN)}.{stamp}", version=number),
+        "password": passwords.TEMPLATE,
         "settings": config_map("settings", text=version.settings),
-        "server": workload.replace("app:1", f"app:{number}"),
-        "last": config_map("last", version=number, apply_order=2),
+        "server": _server(shape, version),
+        "last": config_map("last", text=mark(number, "last"), version=number, apply_order=2),
     }
     if shape.has_hooks:
-        templates["before"] = hook_job("before", "pre-install,pre-upgrade", takes="8s", version=number)
-        templates["after"] = hook_job("after", "post-install,post-upgrade", takes="3s", version=number)
+        templates["before"] = _hook("before", "pre-install,pre-upgrade", "8s", number)
+        templates["after"] = _hook("after", "post-install,post-upgrade", "3s", number)
+    if version.has_script:
+        templates["script"] = config_map("script", text=f"{'true; ' * 200}{mark(number, 'script')}")
     if version.has_volume:
         templates["volume"] = claim("volume")
     if shape.has_child:

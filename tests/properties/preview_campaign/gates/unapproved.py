@@ -15,11 +15,25 @@ from hooks.common.kube_types.conditions import ready_condition
 from tests.properties.driver.result import Result, ViolationError
 from tests.properties.preview_campaign.environment import Environment
 from tests.properties.preview_campaign.gates.judge import Judge
-from tests.properties.preview_campaign.gates.repository import LOOKED_UP, NAME, OTHER_INPUTS, SECRET_INPUTS, Shape
+from tests.properties.preview_campaign.gates.repository import (
+    LOOKED_UP,
+    NAME,
+    OTHER_INPUTS,
+    SECRET_INPUTS,
+    Shape,
+    dormant_text,
+)
+from tests.properties.preview_campaign.gates.writes import mark
 from tests.support.component.user import secret
 
 REACTION_TIME = 70.0
 """Seconds in which a changed input is noticed, and an upgrade with hooks ends."""
+
+
+def _word_for(name: str, step: int) -> str:
+    """A value that neither comes from a Secret nor fills one is a mark, so `confirm` must print it."""
+    is_public = name in LOOKED_UP and name not in SECRET_INPUTS
+    return mark(step, name.lower()) if is_public else f"word-{step}-{name}"
 
 
 class InputChanger:
@@ -47,7 +61,7 @@ class InputChanger:
     async def run(self, shape: Shape, rng: Random, steps: int) -> None:
         for step in range(steps):
             names = {rng.choice(SECRET_INPUTS), *rng.sample(OTHER_INPUTS, rng.choice((0, 1)))}
-            words = {name: f"word-{step}-{name}" for name in sorted(names)}
+            words = {name: _word_for(name, step) for name in sorted(names)}
             is_dormant = rng.random() < 0.3
             begins_upgrade = not names <= set(LOOKED_UP)
             self._result.log(f"STEP change {sorted(names)}, {is_dormant=}")
@@ -59,7 +73,7 @@ class InputChanger:
                 await self._expect_rotation(words)
 
     async def _commit_same(self, word: str) -> None:
-        self._judge.withhold([f"dormant-{word}"])
+        self._judge.withhold([dormant_text(word)])
         await self._commit_dormant(word)
         await asyncio.sleep(10)
         if (reason := (await self._condition())["reason"]) != "Ready":
@@ -76,14 +90,11 @@ class InputChanger:
         self._judge.withhold([word for name, word in words.items() if name not in SECRET_INPUTS])
         await self._change(words)
         condition = await self._condition()
-        has_new_values = any(name not in LOOKED_UP for name in words)
-        if (
-            condition["reason"].startswith("Waiting")
-            and has_new_values
-            and "default/values" not in condition["message"]
-        ):
+        is_waiting = condition["reason"].startswith("Waiting")
+        holds_values = not all(self._judge.has_seen(word) for name, word in words.items() if name not in LOOKED_UP)
+        if is_waiting and holds_values and "default/values" not in condition["message"]:
             raise ViolationError(f"the changed Secret is not named: {condition['message']}")
-        if condition["reason"].startswith("Waiting"):
+        if is_waiting:
             await self._release()
         await self._require_applied(words)
         self._result.counts["changes of inputs that wait"] += 1
