@@ -32,7 +32,8 @@ async def recover_status(component: Component, release: Release, ports: Ports) -
     if not is_lost or not read_part(release.secret, SIGNATURE_KEY):  # a pass that cannot sign writes no object
         return None
     known = {item.key for item in status.inventory}
-    new = [item.model_copy(update=_UNWRITTEN) for item in read_items(release.secret) if item.key not in known]
+    wanted = (item for item in read_items(release.secret) if item.phase is not Phase.SCHEDULED_FOR_DELETION)
+    new = [item.model_copy(update=_UNWRITTEN) for item in wanted if item.key not in known]
     if not await ports.releases.is_signed(component, release):
         if number > stored + 1:  # no pass of ours has written this
             return None

@@ -102,7 +102,7 @@ async def restore_status(context: PassContext) -> Outcome:
 
 def _is_installed(items: Sequence[Item], live: Mapping[Key, Raw]) -> bool:
     """Secrets and data alone are no installation, because a backup may have only those and a deletion keeps them."""
-    lasting = [item for item in items if item.phase is not Phase.COMPLETED]
+    lasting = [item for item in items if item.phase not in (Phase.COMPLETED, Phase.SCHEDULED_FOR_DELETION)]
     workloads = [item for item in lasting if item.key[:2] in WORKLOAD_KINDS]
     others = [item for item in lasting if item.deletePolicy is DeletePolicy.DELETE and not may_hold_data(item.key)]
     return any(item.key in live for item in workloads or others or lasting)

@@ -22,7 +22,7 @@ from hooks.component.model.gate import is_used
 from hooks.component.model.policies import ReconcilePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.revisions import valid_entries
-from hooks.component.model.status import HOOKS_PENDING, Operation, OperationStage, Phase, Revision, StoredRelease
+from hooks.component.model.status import HOOKS_PENDING, Item, Operation, OperationStage, Phase, Revision, StoredRelease
 from hooks.component.stored.release import (
     MAX_SECRET_BYTES,
     NOTES_KEY,
@@ -45,6 +45,7 @@ from hooks.component.stored.release import (
 from hooks.component.stored.revision import SEALED_PREFIX, StoredRevision, pack_revision
 
 _NO_REPAIR = "so nothing is repaired while an upgrade cannot start"
+_DROPPED = {"phase": Phase.SCHEDULED_FOR_DELETION, "digest": "", "since": None, "settled": False}
 
 
 class ReleaseWriter:
@@ -67,7 +68,8 @@ class ReleaseWriter:
     async def store(self, operation: Operation, begun: BegunOperation | None = None) -> Operation:
         """Returns the operation with which the pass continues. Raises `RequestFailed` if it must not continue."""
         self._begun, self._stored = begun, (operation, self.history)
-        if self._is_read_from_secret and self._desired.operation.stage is OperationStage.DONE:
+        is_at_rest = self._is_read_from_secret and self._desired.operation.stage is OperationStage.DONE
+        if is_at_rest and not (self._is_record_outdated and self._is_stored(operation)):
             return operation
         try:
             if self._needs_hooks(operation):
@@ -96,6 +98,12 @@ class ReleaseWriter:
     def _is_read_from_secret(self) -> bool:
         return self._desired.is_held and not self._desired.is_rotated
 
+    @property
+    def _is_record_outdated(self) -> bool:
+        """A release can wait for long. Meanwhile, the Component may be restored, or get other rules."""
+        record, component = self.release.record, self._component
+        return record is not None and (record.uid, record.rules) != (component.uid, component.gate.rules)
+
     def _needs_hooks(self, operation: Operation) -> bool:
         """Says whether a later pass cannot get the Helm hooks from a render: for a deletion, or because of lookups."""
         return bool(operation.deleteHooksIn or (self._desired.hooks and lookups_of(self._desired.rendered)))
@@ -118,7 +126,9 @@ class ReleaseWriter:
         if desired.revision.notes:
             parts[NOTES_KEY] = pack_json([desired.revision.notes])
         is_stored = self._is_stored(operation) and self._begun is None
-        parts[OBJECTS_KEY] = read_part(self.release.secret, OBJECTS_KEY) if is_stored else _pack_records(desired)
+        parts[OBJECTS_KEY] = read_part(self.release.secret, OBJECTS_KEY)
+        if not is_stored:
+            parts[OBJECTS_KEY] = _pack_records(desired, component.status.inventory)
         status = await self._add_revisions(parts, operation)
         history = tuple(self._without_lost(entry, parts) for entry in self.history)
         await self._write(parts, await self._build_record(operation, status, history))
@@ -291,11 +301,16 @@ def _identify(obj: Dependent) -> str:
     return obj.digest if follows_manifest else digest(obj.body)
 
 
-def _pack_records(desired: Desired) -> bytes:
-    """Only an object that is deleted after its run keeps its digest, which a restore cannot read from the object."""
+def _pack_records(desired: Desired, inventory: Sequence[Item]) -> bytes:
+    """Only an object that is deleted after its run keeps its digest, which a restore cannot read from the object.
+
+    The dropped objects are included, because their pruning can wait for long.
+    """
     records = []
     for obj in (obj for obj in desired.objects.values() if not obj.unmanaged):
         runs_once = obj.tracks_result or obj.purge_order is not None
         changes = {"phase": Phase.COMPLETED} if runs_once else {"digest": "", "phase": Phase.READY}
-        records.append(build_record(obj).model_copy(update=changes).model_dump(mode="json", exclude_defaults=True))
-    return pack_json(records)
+        records.append(build_record(obj).model_copy(update=changes))
+    dropped = (item for item in inventory if item.key not in desired.objects and item.lastAppliedAt)
+    records += (item.model_copy(update=_DROPPED) for item in dropped if not item.keptFor)
+    return pack_json([item.model_dump(mode="json", exclude_defaults=True) for item in records])

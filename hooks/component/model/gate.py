@@ -115,3 +115,9 @@ def waits_at_gate(component: Raw) -> bool:
     is_current = dig(component, "status", "observedGeneration") == component["metadata"].get("generation")
     waits_for_other = ready_condition(component).get("reason") == Reason.WAITING_FOR_RELEASE
     return is_current and not is_deleting(component) and (waits_for_other or waiting_release(component) is not None)
+
+
+def has_waiting_gate(summary: Raw) -> bool:
+    """Works like `waits_at_gate` for the summary of a listed Component, whose status may be about earlier inputs."""
+    waits_for_other = ready_condition(summary).get("reason") == Reason.WAITING_FOR_RELEASE
+    return waits_for_other or bool(dig(summary, "status", "gate", "waiting"))

@@ -20,3 +20,8 @@ PASSWORD_IN_TEXT = re.compile(
     re.IGNORECASE | re.VERBOSE,
 )
 """The value of a setting, of an option or of an XML element, or the password in a URL or in a DSN for MySQL."""
+
+
+def is_distinctive(password: str) -> bool:
+    """Says whether a password is unlikely to be in a text by chance."""
+    return len(password) >= (12 if password.isalpha() else 8)

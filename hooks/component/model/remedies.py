@@ -288,7 +288,7 @@ PASS_WINDOW = Remedy(
 PASS_OTHER_RELEASE = Remedy(
     "pass-other-release",
     "A release waits for that of a parent or a dependency, and cannot wait that long. The other one goes on waiting.",
-    "If this change does not need that release, to apply it at once",
+    "To apply this change first, if it does not need that release",
     "kubectl component confirm {name} -n {namespace} --now",
 )
 CONFIRM_MOVE = Remedy(

@@ -12,7 +12,7 @@ from tests.support.component.backups import back_up, restore
 from tests.support.component.commands import Commands, fake_host
 from tests.support.component.gates import APPROVAL, WINDOW, approve, gated_shop, state, until_nine, version
 from tests.support.component.git_team import child
-from tests.support.component.rollbacks import config_map_text
+from tests.support.component.rollbacks import claim, config_map_text
 from tests.support.component.running import running_components
 from tests.support.component.runs import RunRecorder, hook_job
 from tests.support.component.user import config_map
@@ -117,3 +117,17 @@ async def test_the_revert_after_a_rollback_needs_no_approval_unless_it_changes_a
 @pytest.mark.parametrize(("name", "shown"), [("Zoë Doe", "Zoë Doe"), ("alice ", '"alice "'), ("", None)])
 def test_a_name_never_looks_like_that_of_another_user(name, shown):
     assert read_approval({"metadata": {"annotations": {APPROVE: f"release:1,by:{name}"}}}).by == shown
+
+
+async def test_a_release_that_waits_through_two_restores_still_owns_its_objects_and_the_kept_ones(cluster, user):
+    await user.install(config_map("a", text="1"), claim("data"))
+    await user.deploy(config_map("a", text="1"))
+    await user.until_status("Ready", "need your confirmation")
+    await user.deploy(config_map("a", text="2"), release=APPROVAL)
+    await user.until_status("Ready/WaitingForApproval")
+    backup = await back_up(cluster)
+    for cluster_id in ("second", "third"):
+        async with running_components() as restored:
+            await restore(restored, backup, cluster_id)
+            await restored.user().until_status("Ready/WaitingForApproval", "need your confirmation")
+            backup = await back_up(restored)

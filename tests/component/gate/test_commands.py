@@ -16,8 +16,11 @@ from hooks.cli.commands.doctor.downgrade import _schema, check_downgrade
 from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.live_page.board import Board
 from hooks.cli.live_page.server import run_in_background
+from hooks.cli.objects.object_client import CommandError
 from hooks.component.manifests import crds
 from hooks.component.model.names import APPROVE
+from tests.support.component.app import deployment
+from tests.support.component.backups import back_up, restore
 from tests.support.component.cluster import KUBE
 from tests.support.component.commands import Commands, fake_host
 from tests.support.component.deploying import deploy, packed_manifests
@@ -25,6 +28,7 @@ from tests.support.component.gates import APPROVAL, AT_NINE, WINDOW, approve, ga
 from tests.support.component.git_team import child
 from tests.support.component.pipeline import Pipeline
 from tests.support.component.rollbacks import claim, config_map_text
+from tests.support.component.running import running_components
 from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.faults import inject, matching, respond_with_status
 
@@ -232,3 +236,17 @@ async def test_delete_data_of_deploy_answers_the_question_about_data_and_approve
     assert await deploy(user, packed_manifests(config_map("a")), "--delete-data") == 0
     assert await user.get("PersistentVolumeClaim", "data") is None
     assert (await user.status())["gate"]["rules"] == APPROVAL
+
+
+@pytest.mark.core
+async def test_a_rollback_is_refused_before_a_restored_component_is_installed(cluster, user):
+    await user.deploy(deployment("web", ready_after="1s"), release=APPROVAL)
+    await user.until_status("Pending/WaitingForApproval")
+    await Commands(user, fake_host())("component confirm app --yes")
+    await user.until_ready()
+    backup = [obj for obj in await back_up(cluster) if obj["kind"] != "Deployment"]
+    async with running_components() as restored:
+        await restore(restored, backup)
+        await restored.user().until_status("Pending/WaitingForApproval")
+        with pytest.raises(CommandError, match="is not installed in this cluster"):
+            await Commands(restored.user(), fake_host())("component rollback app")

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from tests.support.component.gates import APPROVAL, approve, gated_shop, state, version
+from tests.support.component.gates import APPROVAL, WINDOW, approve, gated_shop, state, version
 from tests.support.component.git_team import child
 from tests.support.component.rollbacks import claim, config_map_text
 from tests.support.component.user import config_map
@@ -57,6 +57,21 @@ async def test_a_rename_without_the_gate_needs_an_approval(text):
 
 
 @quick
+async def test_a_rename_waits_for_the_window_of_the_old_name_and_its_plan_lists_what_is_left_behind():
+    async with gated_shop(WINDOW, files=version("1") | {"shop/old.yaml": config_map("old")}) as pipeline:
+        await pipeline.merge({"apps/shop.yaml": child("store", "shop"), "shop/old.yaml": None} | version("2"), wait=10)
+        output = " ".join((await approve(pipeline, "store")).split())
+        assert "removed ConfigMap default/old (is deleted with Component default/shop" in output
+        assert "Their later changes will wait at no gate" in output
+        assert (await state(pipeline, "store"), await config_map_text(pipeline.user)) == (
+            "Pending/WaitingForWindow",
+            "1",
+        )
+        await approve(pipeline, "store", "--now --yes")
+        assert (await pipeline.status("store"))["approvals"][-1]["result"] == "ReleasedOutsideWindow"
+
+
+@quick
 async def test_the_adoption_policy_does_not_pass_the_gate_and_a_revert_ends_the_wait():
     async with gated_shop(files=version("1") | WEB) as pipeline:
         await pipeline.merge({"web/a.yaml": config_map("a", text="2", adoption_policy="always")}, wait=10)
@@ -84,3 +99,13 @@ async def test_two_gated_components_can_exchange_objects():
             await approve(pipeline, name)
         await asyncio.sleep(90)
         assert [await state(pipeline, name) for name in ("shop", "web")] == ["Ready/Ready", "Ready/Ready"]
+
+
+async def test_a_dependency_takes_an_object_from_the_component_that_waits_for_it():
+    web = {"apps/web.yaml": child("web", dependencies=[{"name": "shop"}]), "web/data.yaml": claim("data")}
+    async with gated_shop(files=version("1") | WEB | web) as pipeline:
+        uid = await volume_uid(pipeline)
+        await pipeline.merge({"web/data.yaml": None} | VOLUME, wait=10)
+        await approve(pipeline, wait=70)
+        assert [await state(pipeline, name) for name in ("shop", "web")] == ["Ready/Ready", "Ready/Ready"]
+        assert await volume_uid(pipeline) == uid

@@ -111,3 +111,9 @@ async def test_only_an_urgent_answer_lets_a_hotfix_pass_the_release_of_a_depende
 
         await pipeline.merge({"web/b.yaml": config_map("b", text="later")}, wait=10)
         assert await state(pipeline, "web") == "Ready/WaitingForRelease"
+
+
+async def test_a_waiting_release_that_adds_a_child_holds_back_no_unrelated_removal():
+    async with gated_shop(files=version("1") | {"apps/unused.yaml": config_map("unused")}) as pipeline:
+        await pipeline.merge({"shop/web.yaml": child("web"), "web/b.yaml": config_map("b"), "apps/unused.yaml": None})
+        assert (await state(pipeline, "root"), await exists(pipeline, "unused")) == ("Ready/Ready", False)

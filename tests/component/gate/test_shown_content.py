@@ -277,6 +277,16 @@ def test_the_data_of_a_secret_hides_its_copies_but_no_names_and_switches():
     ]
 
 
+def test_a_copy_in_a_secret_hides_no_script_and_no_ordinary_word_but_a_password():
+    decoy = secret("s", a="psql -c 'drop table orders'", b="orders", c="short")
+    public = widget(script="psql -c 'drop table orders'", password="short", url="db://admin:short@db")
+    assert field_lines(compare(revision(decoy), revision(decoy, public)))[1:] == [
+        "+ spec.script: psql -c 'drop table orders'",
+        "+ spec.password: (hidden)",
+        "+ spec.url: db://admin:(hidden)@db",
+    ]
+
+
 RESULT = OperationResult(values="v", objects="o", hooks="h")
 RUNNING = {
     "operation": UPGRADE | {"result": RESULT.model_dump()},
@@ -320,7 +330,11 @@ async def test_each_approver_sees_the_difference_or_the_role_for_it(cluster, use
     await user.deploy_files(chart("add-index", config_map("a", text="old")), release=APPROVAL)
     await user.until_status("Pending/WaitingForApproval")
     first = await run("component confirm app --yes")
-    assert ("all of it is new" in first, "+ data.text: old" in first, "job:add-index" in first) == (True, True, True)
+    assert ("all of it is shown as new" in first, "+ data.text: old" in first, "job:add-index" in first) == (
+        True,
+        True,
+        True,
+    )
     await user.until_status("Ready/Ready")
     role = {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "metadata": {"name": "admin-too"}}
     role["rules"] = [{"apiGroups": ["*"], "resources": ["*"], "verbs": ["*"]}]

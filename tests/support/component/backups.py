@@ -23,10 +23,10 @@ async def back_up(cluster: ComponentSystem, *, with_owners: bool = False) -> lis
     return copies
 
 
-async def restore(cluster: ComponentSystem, backup: list[Object]) -> None:
+async def restore(cluster: ComponentSystem, backup: list[Object], cluster_id: str = "another-cluster") -> None:
     """Gives the new cluster another ID than that of the backup."""
     store = cluster.api._store
     system = await cluster.user().live("Namespace", "kube-system")
-    store.put("namespaces", system | {"metadata": system["metadata"] | {"uid": "another-cluster"}})
+    store.put("namespaces", system | {"metadata": system["metadata"] | {"uid": cluster_id}})
     await asyncio.sleep(3600)
     await cluster.user().apply(*backup)

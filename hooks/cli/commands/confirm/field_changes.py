@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.diff import LAST_APPLIED, HiddenFields, mask_path
 from hooks.component.model.field_paths import ORDER, join_path, members
+from hooks.component.model.passwords import PASSWORD_IN_TEXT, PASSWORD_PATH, is_distinctive
 from hooks.component.model.redaction import COMMON_WORDS, REDACTED, Redactor
 from hooks.component.model.secret_fields import SecretFields, parts_of
 
@@ -25,6 +26,7 @@ _NAMING_FIELD = re.compile(
 )
 """These fields have no passwords. If a Secret has the text `cluster-admin`, that must not hide a binding to it."""
 _MAX_PORT = 65535
+_NO_SECRETS = Redactor()
 
 
 class Action(StrEnum):
@@ -131,14 +133,25 @@ class _Mask(NamedTuple):
 
     def _mask_part(self, part: Any) -> Any:
         """Masks a line, a list item or a scalar. It keeps its type unless something in it is secret."""
-        if not self.fields.covers(self.path) and self._is_harmless(part):
-            return part
         (text,) = parts_of([part])
+        is_literal = self.fields.mask(self.path, text, _NO_SECRETS) == text
+        if is_literal and not self._may_have_password(part, text):
+            return part
         masked = self.fields.mask(self.path, text, self.redactor)
         return part if masked == text else masked
 
-    def _is_harmless(self, part: Any) -> bool:
-        """Says whether a value that comes from no secret input may be shown even if a Secret has the same text."""
-        if isinstance(part, str):
-            return part.lower() in COMMON_WORDS or _NAMING_FIELD.search(self.path) is not None
-        return not part or (isinstance(part, int) and abs(part) <= _MAX_PORT)
+    def _may_have_password(self, part: Any, text: str) -> bool:
+        """Says whether a value that comes from no secret input is masked if a Secret has the same text.
+
+        Otherwise a commit could hide its script by putting a copy into a Secret, and `drop database orders` would lose
+        its last word.
+        """
+        if not isinstance(part, str):
+            return bool(part) and not (isinstance(part, int) and abs(part) <= _MAX_PORT)
+        if part.lower() in COMMON_WORDS or _NAMING_FIELD.search(self.path):
+            return False
+        if PASSWORD_PATH.search(self.path) or PASSWORD_IN_TEXT.search(text):
+            return True
+        return any(
+            is_distinctive(found) and found.split() == [found] for found in self.redactor.secrets_in([{"": text}])
+        )

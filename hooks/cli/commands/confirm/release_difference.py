@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from hooks.cli.commands.confirm.difference_report import Difference
 from hooks.cli.commands.confirm.object_changes import GroupKinds, RevisionComparison
+from hooks.cli.commands.confirm.renamed import find_left_behind
 from hooks.cli.components.revisions import locate_running, read_revision
 from hooks.cli.connection.cluster import CommandClient
 from hooks.common.kube_types.objects import Raw
@@ -25,6 +26,15 @@ class _Running(NamedTuple):
 
 
 async def find_difference(cluster: CommandClient, component: Component, waiting: WaitingRelease) -> Difference:
+    difference = await _compare_revisions(cluster, component, waiting)
+    left_behind = await find_left_behind(cluster, component)
+    if difference.changes is not None:
+        return difference._replace(changes=[*difference.changes, *left_behind])
+    names = (f"drop {change.key}, which {change.remarks[0]}" for change in left_behind)
+    return difference._replace(names=[*names, *difference.names])
+
+
+async def _compare_revisions(cluster: CommandClient, component: Component, waiting: WaitingRelease) -> Difference:
     assert waiting.next is not None
     stored = await read_revision(cluster, component, waiting.next)
     running = await _read_running(cluster, component)
@@ -35,9 +45,8 @@ async def find_difference(cluster: CommandClient, component: Component, waiting:
 
     comparison = RevisionComparison(component, stored, await _find_cluster_scoped(cluster, component))
     if running is None:
-        return Difference(
-            f"Revision {number} is the first, so all of it is new", number, None, comparison.compare(None)
-        )
+        title = f"Revision {number} is the first of this Component, so all of it is shown as new"
+        return Difference(title, number, None, comparison.compare(None))
     if isinstance(running.content, Fault):
         whole = Difference(f"All of the waiting revision {number}", number, None, comparison.compare(None))
         effect = "everything is shown as new, and the content of the running revision is hidden"

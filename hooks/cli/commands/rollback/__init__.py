@@ -47,6 +47,9 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
         raise CommandError(f"{name} is being deleted")
     if component.spec is None or component.fault:
         raise CommandError(f"{name}: {component.fault}")
+    if component.status.operation is None and waiting_release(component.raw):
+        cause = f"{name} is not installed in this cluster, so it cannot be rolled back"
+        raise CommandError(f"{cause}. To install an earlier revision, revert the source, and approve that release")
     resume = parse_component(component.raw).advise_resume()
     if component.spec.suspend and args.undo:
         raise CommandError(f"{name} is suspended, so nothing would be applied", *resume)

@@ -20,6 +20,7 @@ from hooks.component.engine.decide.gate.approvals import ApprovalLog, is_approve
 from hooks.component.engine.decide.gate.passing import (
     Obstacles,
     find_obstacles,
+    find_opening,
     is_parent_rollback,
     is_running_release,
     was_released,
@@ -102,7 +103,8 @@ class Gatekeeper:
         if not self._approval.covers(token):
             return await self._pass(rendered, reviewed, ())
         if self._gate.rules or not is_approved(self._component, rendered.operation.revision):
-            self._log.note_release(token, rendered.operation.revision, self._gate.rules, self._holder)
+            passed = Obstacles(opens_at=find_opening(self._gate.rules, givers, now), holder=self._holder)
+            self._log.note_release(token, rendered.operation.revision, passed)
             if self._gate.rules is None:  # the status must have the approval before anything is applied
                 return self._report(_PASSED, without_waiting(self._gate))
         return await self._pass(rendered, reviewed, self._approval.consent)

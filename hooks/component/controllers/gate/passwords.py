@@ -12,6 +12,12 @@ from hooks.component.model.component import Component
 from hooks.component.stored.revision import StoredRevision
 
 
+async def lacks_only_passwords(component: Component, inputs: Inputs, revision: StoredRevision) -> bool:
+    """Says whether the Secrets of the spec have changed in nothing but the passwords of this revision."""
+    current = await digest_besides_passwords(component, inputs.secrets, revision.passwords or ())
+    return revision.besides_passwords == current
+
+
 async def with_current_secrets(
     component: Component, inputs: Inputs, running: StoredRevision, waiting: Sequence[Raw]
 ) -> StoredRevision | None:
@@ -20,9 +26,7 @@ async def with_current_secrets(
     A password that has changed together with anything else, such as a host, may belong to the waiting release.
     """
     earlier, fields = running.passwords, running.secret_fields
-    if not earlier or fields is None:
-        return None
-    if running.besides_passwords != await digest_besides_passwords(component, inputs.secrets, earlier):
+    if not earlier or fields is None or not await lacks_only_passwords(component, inputs, running):
         return None
     values = await read_secret_values(component, inputs.secrets)
     if not earlier.keys() <= values.keys():

@@ -8,7 +8,7 @@ from hooks.common.text import MAX_LISTED
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.revision import Desired
 from hooks.component.controllers.gate.inputs import digest_input_secrets
-from hooks.component.controllers.gate.passwords import with_current_secrets
+from hooks.component.controllers.gate.passwords import lacks_only_passwords, with_current_secrets
 from hooks.component.controllers.ports import PassContext
 from hooks.component.controllers.running import continue_rollback, describe_unstored, read_running, roll_out_stored
 from hooks.component.engine.decide.gate.passing import find_next_passed
@@ -48,7 +48,10 @@ class RunningRelease:
         if operation is None:
             at_rest = NextPass(component.requeue_interval.total_seconds())
             return Outcome(State.PENDING, Reason.WAITING_FOR_APPROVAL, Message(), at_rest)
-        if operation.rollback:
+        if operation.rollback:  # it gets the current passwords by itself
+            self._has_current_secrets = revision is not None and await lacks_only_passwords(
+                component, self._inputs, revision
+            )
             return await continue_rollback(self._context, operation)
         if revision is None:
             return fault_result(missing(describe_unstored(component)))

@@ -6,9 +6,8 @@ from collections.abc import Collection, Container, Mapping, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
 
-from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.common.kube_types.results import RequestRefused, if_readable
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
@@ -18,23 +17,24 @@ from hooks.component.engine.decide.pruning.waiting_needs import DroppedGroup, He
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.model.component import Component, read_component
 from hooks.component.model.dependencies import dependency_names, qualified_source
-from hooks.component.model.gate import waiting_release
+from hooks.component.model.gate import has_waiting_gate, waiting_release
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.parents import has_rendered, parent_of
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import OperationStage, Reason, State
+from hooks.component.model.status import OperationStage, State
 
 _LONG_AGO = datetime.min.replace(tzinfo=UTC)
 
 
 async def read_held_components(
-    owner: Component, dropped: Container[Key], peers: Sequence[Raw], ports: Ports
+    owner: Component, dropped: Container[Key], listed: Sequence[Raw], ports: Ports
 ) -> list[HeldComponent]:
-    """`peers` are the listed Components that stay. A plan finds none, because it passes every gate."""
+    """`listed` are the Components in its scope. A plan finds none, because it passes every gate."""
     if ports.client.is_preview:
         return []
-    by_name = {component_key_of(raw): raw for raw in peers}
+    by_name = {component_key_of(raw): raw for raw in listed}
+    peers = (raw for raw in listed if dig(raw, "spec", "kubeConfig") == dig(owner.raw, "spec", "kubeConfig"))
     own_name, now = component_key_of(owner.raw), ports.clock.now()
     times = (item.since or now for item in owner.status.inventory if item.key in dropped)
     is_early = not owner.has_gate and any(now < time + OFFER_TIME for time in times)
@@ -42,12 +42,12 @@ async def read_held_components(
     names = [component_key_of(raw) for raw in related if _may_be_held(raw, owner, is_early=is_early)]
     if not owner.checked_spec.kubeConfig:  # a setting can limit the list to the owner's Namespace
         children = (item.key for item in owner.status.inventory if item.is_needed and item.key[:2] == COMPONENT_KIND)
-        names += (name for name in children if name not in by_name and name != own_name)
+        names += (name for name in children if name not in by_name)
     found = await run_concurrently(
         if_readable(ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name)) for name in sorted(names)
     )
-    staying = (raw for raw in found if raw and not is_dropped(raw))
-    parsed = (read_component(raw) for raw in staying if _may_be_held(raw, owner, is_early=is_early))
+    others = (raw for raw in found if raw and not is_deleting(raw) and component_key_of(raw) != own_name)
+    parsed = (read_component(raw) for raw in others if _may_be_held(raw, owner, is_early=is_early))
     return await run_concurrently(_read_held(held, ports) for held in parsed if isinstance(held, Component))
 
 
@@ -62,11 +62,11 @@ def _list_above(component: Raw, by_name: Mapping[Key, Raw]) -> list[Key]:
 
 def _may_be_held(component: Raw, owner: Component, *, is_early: bool) -> bool:
     """A release that has passed needs the same until it has finished. Another source may have yet to be read."""
-    gate = dig(component, "status", "gate") or {}
-    if gate.get("waiting") or ready_condition(component).get("reason") == Reason.WAITING_FOR_RELEASE:
+    if has_waiting_gate(component):
         return True
     may_read_later = is_early and qualified_source(component) != qualified_source(owner.raw)
-    return bool(gate.get("rules")) and (may_read_later or dig(component, "status", "state") != State.READY)
+    is_current = dig(component, "status", "state") == State.READY and not is_dropped(component)
+    return bool(dig(component, "status", "gate", "rules")) and (may_read_later or not is_current)
 
 
 async def _read_held(component: Component, ports: Ports) -> HeldComponent:
@@ -85,6 +85,7 @@ async def _read_held(component: Component, ports: Ports) -> HeldComponent:
         words=words,
         added=unwritten_entries(component.raw) if is_rendered else None,
         changed_at=changed_at,
+        is_leaving=is_dropped(component.raw),
     )
 
 
@@ -116,7 +117,8 @@ def describe_needs(
     for time, members in by_time.items():
         group = DroppedGroup(_find_time_of_change(owner, time), members)
         for other in held:
-            reason = f"until {other.name} has finished its next release, and no longer needs it"
+            event = "is gone" if other.is_leaving else "has finished its next release"
+            reason = f"until {other.name} {event}, and no longer needs it"
             reasons |= dict.fromkeys(find_needed(group, other, live), reason)
     return reasons
 

@@ -25,14 +25,15 @@ from hooks.component.engine.report.outcome import Outcome, StatusChanges
 from hooks.component.model.component import Component, read_component
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.faults import FaultError, refused
-from hooks.component.model.keys import component_key_of
+from hooks.component.model.gate import waiting_release
+from hooks.component.model.keys import component_key, component_key_of
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.names import DROPPED
 from hooks.component.model.owners import OwnerId, is_owned_by, owner_of
 from hooks.component.model.parents import parent_of
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Phase, Reason, State
+from hooks.component.model.status import Phase, Reason, State, WaitingRelease
 
 
 async def read_peer(component: Component, name: Key, ports: Ports) -> Raw | None:
@@ -86,11 +87,10 @@ class OfferReader:
         asked = {key: giver for key, giver in owners.items() if dependents[key].adoption is AdoptionPolicy.IF_UNOWNED}
         offers = find_offers(self._taker, asked, live, self._ports.kube.now())
         unwritten = find_unwritten(dependents, (*self._taker.status.inventory, *self._taker.hooks))
-        self.gated = find_gated_givers(
-            dependents, {key: owners[key] for key in owners if key in unwritten}, live, offers
-        )
+        new_owners = {key: giver for key, giver in owners.items() if key in unwritten}
+        self.gated = find_gated_givers(dependents, new_owners, live, offers)
         if self._is_approved:
-            self.gated = self.gated._replace(needing_approval=None)
+            self.gated = self.gated._replace(needing_approval=None, rules=None)
         for key in (*offers.givers, *offers.expected, *self.gated.promised):
             self._keys.add(key)
             self._givers[contested[key]] = owners[key].component.raw
@@ -121,7 +121,21 @@ class OfferReader:
         if name not in chain or not can_hand_over(chain[name].raw, self._taker.raw):
             return None
         giver, *ancestors = chain.values()
-        return Giver(giver, ancestors)
+        waiting = waiting_release(giver.raw)
+        return Giver(
+            giver, ancestors, frozenset(waiting.dropped if waiting else ()), await self._waits_for_taker(waiting)
+        )
+
+    async def _waits_for_taker(self, waiting: WaitingRelease | None) -> bool:
+        """Says whether a release waits only for the taker's, also through other Components."""
+        visited: set[Key] = set()
+        while waiting and waiting.heldBy and not (waiting.needsApproval or waiting.opensAt):
+            name = component_key(*waiting.heldBy.split("/"))
+            if name == component_key_of(self._taker.raw) or name in visited:
+                return name not in visited
+            visited.add(name)
+            waiting = waiting_release(await read_peer(self._taker, name, self._ports) or {})
+        return False
 
     async def _read_component(self, name: Key) -> Component | None:
         found = await read_peer(self._taker, name, self._ports)

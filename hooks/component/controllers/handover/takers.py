@@ -50,7 +50,7 @@ class TakerReader:
         takers = Takers({}, tuple(map(component_key_of, peers.reading)), peers.has_other_sources, passwords=passwords)
         if peers.late:
             takers = takers._replace(for_late=_describe_wait(peers.late[0]))
-        held = await read_held_components(self._giver, dropped, peers.all, self._ports)
+        held = await read_held_components(self._giver, dropped, components, self._ports)
         if not (held or peers.undecided or any(map(unwritten_entries, peers.all))):
             return takers
         contents = {key: await self._read_contents(key, live) for key, live in dropped.items()}

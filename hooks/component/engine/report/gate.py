@@ -4,19 +4,22 @@ import re
 from collections.abc import Sequence
 from datetime import datetime
 
+from hooks.common.advice import Message, Remedy
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first
 from hooks.component.engine.decide.gate.passing import Obstacles
 from hooks.component.engine.report.outcome import Outcome, StatusChanges
 from hooks.component.model import remedies
 from hooks.component.model.component import Component
 from hooks.component.model.gate import Approval
-from hooks.component.model.messages import explain, sentences
+from hooks.component.model.messages import about, sentences
 from hooks.component.model.names import APPROVE
 from hooks.component.model.source_revisions import short_revision
 from hooks.component.model.status import ApprovalRecord, ApprovalResult, Gate, Reason, State
 
 _LOOSENING = "The change of spec.release loosens the gate, so the earlier rules apply until somebody approves it"
 _IGNORED = f"The annotation {APPROVE} is ignored, because it was applied with a manifest"
+_OUTDATED = f"The annotation {APPROVE} approves another release"
 _ENDED = {
     ApprovalResult.ENDED_BY_SECRET: "the new content of a Secret has changed more than the data of Secrets",
     ApprovalResult.ENDED_BY_ROLLBACK: "a rollback has changed the plan",
@@ -36,20 +39,17 @@ def with_gate_status(
     if not any(obstacles_with_rules):
         return outcome
     source = component.status.lastAttemptedRevision if gate.waiting and gate.waiting.next else None
+    is_outdated = obstacles.needs_approval and approval.is_for_release
     message = sentences(
         describe_wait(_name_release(source), obstacles) if any(obstacles) else "",
-        f"It takes over objects of {obstacles.taken_from}, which has a gate" if obstacles.taken_from else "",
+        _describe_takeover(obstacles.taken_from, gate),
         describe_secrets(gate.waiting.secrets if gate.waiting else ()),
-        _describe_ended(outcome.changes.approvals or ()),
+        _describe_ended(outcome.changes.approvals or ()) or (_OUTDATED if is_outdated else ""),
         _LOOSENING if gate.loosening else "",
         _IGNORED if approval.is_ignored else "",
     )
-    if needs_approval:
-        message = explain(message.cause, component.advisor.for_component(remedies.APPROVE_RELEASE))
-    elif obstacles.opens_at:
-        message = explain(message.cause, component.advisor.for_component(remedies.PASS_WINDOW))
-    elif obstacles.holder and not obstacles.giver and gate.waiting and gate.waiting.token:
-        message = explain(message.cause, component.advisor.for_component(remedies.PASS_OTHER_RELEASE))
+    if remedy := _find_remedy(obstacles_with_rules, gate):
+        message = Message.join((message, component.advisor.for_component(remedy)))
     if (outcome.state, outcome.reason) == (State.PENDING, Reason.ROLLED_BACK):
         return outcome.with_sentences(before=message)
     if outcome.state is not State.READY and outcome.message:
@@ -77,6 +77,23 @@ def describe_secrets(names: Sequence[str]) -> str:
     if not names:
         return ""
     return f"The new content of the Secret{'s' if len(names) > 1 else ''} {list_first(names)} is not applied yet"
+
+
+def _find_remedy(obstacles: Obstacles, gate: Gate) -> Remedy | None:
+    if obstacles.needs_approval:
+        return remedies.APPROVE_RELEASE
+    if obstacles.opens_at:
+        return remedies.PASS_WINDOW
+    is_rendered = gate.waiting is not None and gate.waiting.token is not None
+    return remedies.PASS_OTHER_RELEASE if is_rendered and not obstacles.giver else None
+
+
+def _describe_takeover(giver: Key | None, gate: Gate) -> Message:
+    """`confirm` finds the giver among the objects of the message."""
+    if giver is None:
+        return Message()
+    afterwards = "" if gate.rules else ". Their later changes will wait at no gate"
+    return about(giver, f"It takes over objects of {giver}, which has a gate{afterwards}")
 
 
 def _describe_ended(approvals: Sequence[ApprovalRecord]) -> str:

@@ -32,6 +32,7 @@ def rotate(running, waiting=None, new=NEW):
         pytest.param(login(a=f"db://{OLD}@one"), None, NEW, login(a=f"db://{NEW}@one"), id="no escapes"),
         pytest.param(login(a=f"is {OLD}"), login(a=f"is {ODD}"), ODD, login(a=f"is {ODD}"), id="as rendered"),
         pytest.param(login(a=OLD, b="admin"), None, NEW, login(a=NEW, b="admin"), id="another value"),
+        pytest.param(login(a=OLD, b="as admin"), None, NEW, login(a=NEW, b="as admin"), id="with another value"),
         pytest.param(login(a=OLD, b="key"), login(b="key"), NEW, login(a=NEW, b="key"), id="a generated value"),
         pytest.param(login(hook="test", a=OLD), None, NEW, login(hook="test", a=NEW), id="a test"),
     ],
@@ -44,6 +45,7 @@ def test_a_password_is_replaced_if_each_secret_field_is_known_to_be_right(runnin
     ("running", "waiting", "new"),
     [
         pytest.param(login(a=OLD, b="old-hash"), login(a=NEW, b="new-hash"), NEW, id="a hash"),
+        pytest.param(login(a=OLD, b="admin:$2a$10$x"), None, NEW, id="a hash beside another value"),
         pytest.param(login(a=OLD, b="old-hash"), None, NEW, id="an unknown field"),
         pytest.param(login(a=f'"{OLD}"'), None, ODD, id="it may need an escape"),
         pytest.param(login(a=OLD), login(a=OLD), NEW, id="the templates keep the old one"),

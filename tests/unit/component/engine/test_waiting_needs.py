@@ -30,6 +30,8 @@ def needed(held, *dropped, live=None):
         pytest.param(EARLIER, (SETTINGS, OTHER, WORKLOAD), {SETTINGS}, id="named"),
         pytest.param(EARLIER._replace(words=None), (OTHER,), {OTHER}, id="unreadable"),
         pytest.param(HELD, (SERVICE, WORKLOAD, OTHER), {SERVICE, WORKLOAD, OTHER}, id="used without its name"),
+        pytest.param(HELD, (SERVICE, OTHER), {SERVICE}, id="a Service needs no ConfigMap"),
+        pytest.param(HELD._replace(is_leaving=True), (SERVICE, SETTINGS, OTHER), {SETTINGS}, id="a pending rename"),
         pytest.param(EARLIER, (SERVICE,), set(), id="a later commit"),
         pytest.param(HELD, (SERVICE._replace(namespace="other"),), set(), id="another Namespace"),
         pytest.param(HELD, (Key("", "ResourceQuota", "shop", "limits"),), set(), id="an admission rule"),

@@ -83,8 +83,10 @@ def is_child_at_gate(item: Item, snapshot: Snapshot) -> bool:
     live = snapshot.live.get(item.key)
     if item.key[:2] != COMPONENT_KIND or live is None or awaits_write(item, snapshot) or not waits_at_gate(live):
         return False
-    failed_at = parse_time(ready_condition(live).get("lastTransitionTime")) if has_failed(live) else None
-    return failed_at is None or snapshot.upgraded_at is None or failed_at < snapshot.upgraded_at
+    if not has_failed(live) or snapshot.upgraded_at is None or snapshot.policies.finished:
+        return True
+    failed_at = parse_time(ready_condition(live).get("lastTransitionTime"))
+    return failed_at is not None and failed_at < snapshot.upgraded_at
 
 
 def is_unready(live: Raw, snapshot: Snapshot) -> bool:

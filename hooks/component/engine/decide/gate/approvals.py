@@ -6,13 +6,10 @@ approver could write any. An approval that still waits, or that has ended unused
 
 from datetime import datetime
 
-from hooks.common.kube_types.keys import Key
-from hooks.component.engine.decide.gate.passing import has_approved_loosening
+from hooks.component.engine.decide.gate.passing import Obstacles, has_approved_loosening
 from hooks.component.model.component import Component
 from hooks.component.model.gate import Approval, is_used
-from hooks.component.model.spec import ReleaseRules
 from hooks.component.model.status import ApprovalRecord, ApprovalResult, WaitingRelease
-from hooks.component.model.windows import next_opening
 
 MAX_APPROVALS = 20
 
@@ -42,10 +39,10 @@ class ApprovalLog:
         used = tuple(self._used[-MAX_APPROVALS:])
         return (*used, self._unused) if self._unused else used
 
-    def note_release(self, token: str, revision: int, rules: ReleaseRules | None, holder: Key | None) -> None:
-        """The approval lets the release pass. A closed window or a `holder` means that it has passed these too."""
-        result = ApprovalResult.PASSED_OTHER if holder else ApprovalResult.RELEASED
-        if rules and next_opening(rules, self._now):
+    def note_release(self, token: str, revision: int, passed: Obstacles) -> None:
+        """The approval lets the release begin. `passed` is what it would have waited for besides the approval."""
+        result = ApprovalResult.PASSED_OTHER if passed.holder else ApprovalResult.RELEASED
+        if passed.opens_at:
             result = ApprovalResult.PASSED_WINDOW
         self._used.append(self._describe(token, revision, result))
         self._unused, self.has_new_release = None, True

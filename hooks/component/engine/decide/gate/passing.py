@@ -88,8 +88,14 @@ def find_obstacles(
         needs_approval = bool((rules and rules.approval) or givers.needing_approval)
         obstacles = obstacles._replace(needs_approval=needs_approval, taken_from=givers.needing_approval)
     if not approval.is_urgent(token):
-        obstacles = obstacles._replace(opens_at=next_opening(rules, now) if rules else None, holder=holder)
+        obstacles = obstacles._replace(opens_at=find_opening(rules, givers, now), holder=holder)
     return obstacles
+
+
+def find_opening(rules: ReleaseRules | None, givers: GatedGivers, now: datetime) -> datetime | None:
+    """Returns when the next window opens, or None if none is closed."""
+    with_windows = next((found for found in (rules, givers.rules) if found and found.windows), None)
+    return next_opening(with_windows, now) if with_windows else None
 
 
 def find_next_passed(component: Component) -> PassedRevision | None:

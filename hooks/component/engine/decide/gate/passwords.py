@@ -22,6 +22,7 @@ from hooks.component.model.secret_fields import FieldsByObject, SecretFields, da
 
 _PLAIN_PASSWORD = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]{11,}")
 """Such a password is in no text by chance, and no file format needs to escape it."""
+_MAY_BE_HASH = re.compile(r"[A-Za-z0-9+=$]{16,}|\$\w{1,8}\$|[0-9a-f]{8,}")
 _UPGRADE_EVENTS = frozenset({"pre-upgrade", "post-upgrade"})
 
 
@@ -54,12 +55,19 @@ def _are_fields_right(before: Raw, after: Raw, waiting: Raw | None, secret: Secr
         if new == rendered:
             continue
         if new == old:
-            is_right = isinstance(old, str) and old.strip() in passwords.all_values
+            is_right = isinstance(old, str) and _comes_from_other_value(old, passwords)
         else:  # outside of Secrets, `is_rotation` has accepted only checksums
             is_right = not is_secret(before) or (rendered != old and _is_simple_replacement(old, new, passwords))
         if not is_right:
             return False
     return True
+
+
+def _comes_from_other_value(text: str, passwords: Passwords) -> bool:
+    """Says whether a field is another value of the Secrets, or has one, and nothing that could be a hash."""
+    if text.strip() in passwords.all_values:
+        return True
+    return any(value in text for value in passwords.all_values) and not _MAY_BE_HASH.search(text)
 
 
 def _is_simple_replacement(old: Any, new: Any, passwords: Passwords) -> bool:

@@ -11,7 +11,7 @@ Either Component may be unable to update its inventory, for example because it w
 `status.pendingChange` what it would add and drop.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 from itertools import pairwise
 from types import MappingProxyType
@@ -69,6 +69,13 @@ class Giver(NamedTuple):
     component: Component
     ancestors: Sequence[Component] = ()
     """Its parent, and the Components above that."""
+    waiting_drops: Container[str] = ()
+    """The entries of the objects that its waiting release drops."""
+    waits_for_taker: bool = False
+    """That release waits for nothing but the taker's, so it offers these objects already."""
+
+    def will_drop(self, key: Key) -> bool:
+        return entry_of(key) in self.waiting_drops
 
 
 def find_contested(dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw], owner: OwnerId) -> dict[Key, Key]:
@@ -90,10 +97,12 @@ def find_offers(taker: Component, owners: Mapping[Key, Giver], live: Mapping[Key
     changed_at = taker.status.revisedAt or taker.created
     is_patient = changed_at is not None and now < changed_at + PATIENCE
     takes_all = find_rules(taker.status.operation).takes_all_offers
-    for key, (giver, ancestors) in owners.items():
+    for key, owner in owners.items():
+        giver, ancestors = owner.component, owner.ancestors
+        is_dropping = has_dropped(giver, key) or (owner.waits_for_taker and owner.will_drop(key))
         is_guarded = is_dropped(giver.raw) or guards_data(giver.raw, taker.default_prune)
         is_leaving = is_dropped(giver.raw) or (takes_all and _is_dropped_above(giver, ancestors))
-        if is_leaving or ((is_guarded or takes_all) and has_dropped(giver, key)):
+        if is_leaving or ((is_guarded or takes_all) and is_dropping):
             givers[key] = owner_of(live[key])
             if is_guarded or any(guards_data(above.raw, taker.default_prune) for above in ancestors if is_leaving):
                 guarded.add(key)

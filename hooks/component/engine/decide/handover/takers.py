@@ -7,8 +7,9 @@ A Component cannot render the manifests of another one, so it learns of a move i
 - The other Component has the same source, and has still to write a child. Everything is kept until it has.
 - The other Component has the same source, and is *late*: nothing shows that it cannot render the commit, or the commit
   has changed its spec. Everything is kept until it has rendered, however long that takes.
-- The other Component has the same source, but cannot render it, or is suspended. The object is kept if its files have
-  a manifest of that kind and name. To keep everything would let one broken Component stop all pruning.
+- The other Component has the same source, but cannot render it, is suspended, or waits at a gate with a new child. The
+  object is kept if its files have a manifest of that kind and name. To keep everything would let one broken Component
+  stop all pruning.
 
 A search misses computed names. So while such a Component is undecided, no generated password is deleted, and no data
 without a confirmation.
@@ -27,6 +28,7 @@ from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.component.engine.decide.handover.progress import is_dropped, pending_change, unwritten_entries
 from hooks.component.engine.decide.other_components.parents import are_related, has_read
 from hooks.component.model.dependencies import dependency_summary, qualified_source
+from hooks.component.model.gate import has_waiting_gate
 from hooks.component.model.keys import component_key, component_key_of, entry_of
 from hooks.component.model.kinds import COMPONENT_KIND, CONFIG_MAP, SECRET
 from hooks.component.model.names import DROPPED, OWNER_ID, ROOT
@@ -211,7 +213,7 @@ def _is_interrupted(peer: Raw) -> bool:
 
 
 def _is_stuck(peer: Raw) -> bool:
-    return dig(peer, "status", "state") in (State.ERROR, State.PENDING)
+    return dig(peer, "status", "state") in (State.ERROR, State.PENDING) or has_waiting_gate(peer)
 
 
 def _list_changed_children(parent: Raw) -> dict[Key, str]:

@@ -6,7 +6,7 @@ has changed the waiting release, two more rules apply, because manifests do not 
 - It may use whatever is in its Namespaces or in none, unless that kind is only ever used by its name, or is a workload.
 - Whatever the waiting release adds may be the successor of a dropped object, unless either is only used by its name.
 
-An object that is kept for one of these reasons may itself need anything that was dropped together with it.
+What is kept may itself need what was dropped together with it: a Service its workload, and that its ConfigMap.
 """
 
 import re
@@ -29,8 +29,10 @@ from hooks.component.model.kinds import (
     FLUX_SOURCE_GROUP,
     NAMESPACE,
     PVC,
+    RBAC_GROUP,
     RUN_KINDS,
     SECRET,
+    SERVICE,
     SERVICE_ACCOUNT,
     SERVING_KINDS,
 )
@@ -55,6 +57,8 @@ class HeldComponent(NamedTuple):
     """The entries of the objects that it has yet to write. None if they are unknown."""
     changed_at: datetime | None
     """When the release that it holds back has last changed. None if that is unknown."""
+    is_leaving: bool = False
+    """Its parent has dropped it, as in a rename that waits."""
 
 
 class DroppedGroup(NamedTuple):
@@ -67,6 +71,8 @@ class DroppedGroup(NamedTuple):
 
 
 def find_needed(group: DroppedGroup, held: HeldComponent, live: Mapping[Key, Raw]) -> set[Key]:
+    if held.is_leaving:  # it must not keep another Component, which could keep it in turn
+        return {key for key in group.contents if _is_used_by_name(key) and _is_named(key, held)}
     is_same_change = group.time is None or held.changed_at is None or held.changed_at >= group.time - PATIENCE
 
     def is_needed(part: Key) -> bool:
@@ -75,7 +81,13 @@ def find_needed(group: DroppedGroup, held: HeldComponent, live: Mapping[Key, Raw
         return is_same_change and (_may_be_used(part, live.get(part), held) or _may_be_replaced(part, held))
 
     needed = {key for key, parts in group.contents.items() if any(map(is_needed, parts))}
-    return needed if all(map(_is_used_by_name, needed)) else set(group.contents)
+    if not all(map(_is_used_by_name, needed)):
+        needed |= {key for key in group.contents if not _is_used_by_name(key)}
+    return needed if all(map(_uses_no_configuration, needed)) else set(group.contents)
+
+
+def _uses_no_configuration(key: Key) -> bool:
+    return _is_used_by_name(key) or key[:2] == SERVICE or key.group == RBAC_GROUP or key.kind == "NetworkPolicy"
 
 
 def _is_used_by_name(key: Key) -> bool:

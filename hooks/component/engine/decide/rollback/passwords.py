@@ -20,7 +20,7 @@ from urllib.parse import quote, quote_plus
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.secrets import unwrap_base64
 from hooks.component.model.field_paths import differences, join_path, members
-from hooks.component.model.passwords import PASSWORD_IN_TEXT, PASSWORD_PATH
+from hooks.component.model.passwords import PASSWORD_IN_TEXT, PASSWORD_PATH, is_distinctive
 from hooks.component.model.redaction import is_secret
 from hooks.component.model.secret_fields import EVERYTHING, FieldsByObject, SecretFields, data_path, object_id
 
@@ -110,7 +110,7 @@ class _Updater:
         self._added = passwords.added
         self._all_values = passwords.all_values
         uses = Counter([*(old for old, _ in changed), *passwords.current.values()])
-        self._distinctive = [(old, new) for old, new in changed if _is_distinctive(old) and uses[old] == 1]
+        self._distinctive = [(old, new) for old, new in changed if is_distinctive(old) and uses[old] == 1]
         changes = Counter(old for old, _ in changed)
         self._ordinary = [
             (old, new) for old, new in changed if changes[old] == 1 and (old, new) not in self._distinctive
@@ -151,7 +151,7 @@ class _Updater:
         # A longer text may have got its password with the very change that is rolled back.
         is_one_line = "\n" not in ((is_data and _decode(applied)) or applied).strip()
         added = self._added if is_one_line or self._fields.hides_all else ()
-        return applied if _lacks(text, applied, [one for one in added if is_data or _is_distinctive(one)]) else text
+        return applied if _lacks(text, applied, [one for one in added if is_data or is_distinctive(one)]) else text
 
     def _replace_changed(self, text: str, applied: str | None, path: str) -> str:
         """A password such as `postgres` may be in a text by chance, so it needs more evidence than a random one."""
@@ -166,7 +166,7 @@ class _Updater:
             return sha256(json.dumps([text, self._new]).encode()).hexdigest()
         if applied is None or applied == text:
             return updated
-        if _lacks(updated, applied, [new for new in self._new if is_certain or is_data or _is_distinctive(new)]):
+        if _lacks(updated, applied, [new for new in self._new if is_certain or is_data or is_distinctive(new)]):
             return applied
         if not is_certain or updated != text or example in self._all_values:
             return updated
@@ -185,10 +185,6 @@ def _is_base64_field(obj: Raw, path: str) -> bool:
 
 def _is_secret_data(obj: Raw, path: str) -> bool:
     return is_secret(obj) and data_path(obj, path).startswith("data.")
-
-
-def _is_distinctive(password: str) -> bool:
-    return len(password) >= (12 if password.isalpha() else 8)
 
 
 def _lacks(text: str, applied: str, passwords: Sequence[str]) -> bool:

@@ -223,8 +223,7 @@ class FamilyUser:
         condition = self._judge.condition_of(name)
         if name not in self._printed.gated | self._takers:
             raise ViolationError(f"{name} has no gate and takes nothing over, but says: {condition['message']}")
-        has_window = "windows" in self._judge.components[name]["spec"].get("release", {})
-        await self._approvers.approve(name, is_urgent=has_window)
+        await self._approvers.approve(name, is_urgent="the window that opens" in condition["message"])
 
     def _note_approval(self, approval: Approval) -> None:
         self._judge.check_approval(approval)
