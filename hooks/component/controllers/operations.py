@@ -155,11 +155,13 @@ async def _render_and_apply(context: PassContext, inputs: Inputs, holder: Key | 
         except RequestRefused as error:
             return not_permitted(error.failure, component.namespace)
     apply = partial(_apply_render, context, inputs)
-    if not (component.has_gate or component.status.gate or holder):
+    if component.has_gate or component.status.gate or holder:
+        outcome = await Gatekeeper(context, inputs, holder, apply).run(rendered)
+    else:
         outcome = await apply(rendered)
-        if not outcome.progress.waits_for_giver:
-            return outcome
-    return await Gatekeeper(context, inputs, holder, apply).run(rendered)
+    if outcome.progress.waits_for_giver:
+        return await Gatekeeper(context, inputs, holder, apply).run(rendered)
+    return outcome
 
 
 async def _apply_render(context: PassContext, inputs: Inputs, desired: Rendered) -> Outcome:

@@ -109,3 +109,11 @@ async def test_a_dependency_takes_an_object_from_the_component_that_waits_for_it
         await approve(pipeline, wait=70)
         assert [await state(pipeline, name) for name in ("shop", "web")] == ["Ready/Ready", "Ready/Ready"]
         assert await volume_uid(pipeline) == uid
+
+
+@quick
+async def test_a_rename_needs_an_approval_although_the_waiting_release_of_the_old_name_drops_the_objects():
+    async with gated_shop() as pipeline:
+        await pipeline.merge({"shop/a.yaml": config_map("other")}, wait=10)
+        await pipeline.merge({"apps/shop.yaml": child("store"), "store/a.yaml": config_map("a", text="1")}, wait=10)
+        assert await state(pipeline, "store") == "Pending/WaitingForApproval"

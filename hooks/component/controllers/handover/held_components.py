@@ -38,7 +38,7 @@ async def read_held_components(
     own_name, now = component_key_of(owner.raw), ports.clock.now()
     times = (item.since or now for item in owner.status.inventory if item.key in dropped)
     is_early = not owner.has_gate and any(now < time + OFFER_TIME for time in times)
-    related = (raw for raw in peers if own_name in dependency_names(raw) or own_name in _list_above(raw, by_name))
+    related = (raw for raw in peers if _may_use_objects_of(owner, raw, by_name))
     names = [component_key_of(raw) for raw in related if _may_be_held(raw, owner, is_early=is_early)]
     if not owner.checked_spec.kubeConfig:  # a setting can limit the list to the owner's Namespace
         children = (item.key for item in owner.status.inventory if item.is_needed and item.key[:2] == COMPONENT_KIND)
@@ -49,6 +49,13 @@ async def read_held_components(
     others = (raw for raw in found if raw and not is_deleting(raw) and component_key_of(raw) != own_name)
     parsed = (read_component(raw) for raw in others if _may_be_held(raw, owner, is_early=is_early))
     return await run_concurrently(_read_held(held, ports) for held in parsed if isinstance(held, Component))
+
+
+def _may_use_objects_of(owner: Component, other: Raw, by_name: Mapping[Key, Raw]) -> bool:
+    """The dependers of a Component that is being renamed have its new name already."""
+    if is_dropped(owner.raw) and qualified_source(other) == qualified_source(owner.raw):
+        return True
+    return component_key_of(owner.raw) in (*dependency_names(other), *_list_above(other, by_name))
 
 
 def _list_above(component: Raw, by_name: Mapping[Key, Raw]) -> list[Key]:

@@ -121,10 +121,9 @@ class OfferReader:
         if name not in chain or not can_hand_over(chain[name].raw, self._taker.raw):
             return None
         giver, *ancestors = chain.values()
-        waiting = waiting_release(giver.raw)
-        return Giver(
-            giver, ancestors, frozenset(waiting.dropped if waiting else ()), await self._waits_for_taker(waiting)
-        )
+        last = giver.gate.waiting  # it is a reason to wait also while the giver reads the next commit
+        waits_for_taker = await self._waits_for_taker(waiting_release(giver.raw))
+        return Giver(giver, ancestors, frozenset(last.dropped if last else ()), waits_for_taker)
 
     async def _waits_for_taker(self, waiting: WaitingRelease | None) -> bool:
         """Says whether a release waits only for the taker's, also through other Components."""

@@ -39,13 +39,12 @@ def find_gated_givers(
     promised = set()
     for key, owner in sorted(owners.items()):
         giver = owner.component
-        can_take = key in offers.givers or dependents[key].adoption is AdoptionPolicy.ALWAYS
-        if not can_take and owner.will_drop(key):
+        if owner.will_drop(key) and not (owner.waits_for_taker or key in offers.givers):
             awaited = component_key_of(giver.raw)
             promised.add(key)
-        elif not can_take:
+        elif not (key in offers.givers or dependents[key].adoption is AdoptionPolicy.ALWAYS):
             continue
-        is_released = has_dropped(giver, key) or (owner.will_drop(key) and (key in promised or key in offers.givers))
+        is_released = key in promised or has_dropped(giver, key) or (owner.waits_for_taker and owner.will_drop(key))
         is_unchanged = applied_digest(live[key]) == dependents[key].digest
         if giver.has_gate and not (is_released and is_unchanged):
             needing_approval, rules = component_key_of(giver.raw), giver.gate.rules
