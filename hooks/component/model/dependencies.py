@@ -84,6 +84,9 @@ def unmet_reason(component: Raw, dependency: Raw | None, artifact: Artifact | No
     same_source = artifact and qualified_source(dependency) == qualified_source(component)
     if artifact and same_source and attempted != (artifact.digest, artifact.revision):
         return f"is not synced: it uses the same source and must apply {artifact.revision} first"
+    is_held_by_component = dig(status, "gate", "waiting", "heldBy") == component_key_of(component).path
+    if is_held_by_component and is_held_by_dependency(component, dependency, artifact):
+        return None  # its gate holds the Component then, and there it says which objects it hands over
     return None if is_ready(dependency) or _can_pass(component, dependency) else NOT_READY
 
 

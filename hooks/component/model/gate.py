@@ -11,6 +11,7 @@ from hooks.common.text import one_line
 from hooks.common.times import format_time
 from hooks.component.model.advisor import split_tokens
 from hooks.component.model.conversion.gate import convert_gate
+from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.names import APPROVE, SAP_OPERATOR_NAME
 from hooks.component.model.status import ApprovalRecord, ApprovalResult, Reason, WaitingRelease
 
@@ -103,6 +104,16 @@ def waiting_release(component: Raw) -> WaitingRelease | None:
     if not waiting or waiting.get("processingDigest") != dig(component, "status", "processingDigest"):
         return None
     return WaitingRelease.model_validate(waiting)
+
+
+def will_write_child(component: Raw) -> bool:
+    """Says whether the waiting release creates or changes a child Component, which may take what it drops."""
+    waiting = waiting_release(component)
+    if waiting is None:
+        return False
+    added = dig(component, "status", "pendingChange", "added") or ()
+    changed = set(waiting.children).difference(waiting.dropped)
+    return any(entry.startswith(f"{COMPONENT_KIND[1]}/") for entry in (*added, *changed))
 
 
 def needs_approval(component: Raw) -> bool:

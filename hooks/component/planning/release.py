@@ -12,6 +12,7 @@ from hooks.component.engine.decide.pruning.data_loss import NO_LOSS, DataLoss
 from hooks.component.engine.report.outcome import Outcome, fault_result
 from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError
+from hooks.component.model.gate import will_write_child
 from hooks.component.model.keys import entry_of
 from hooks.component.model.status import Gate, Item, Operation, PassedRevision
 from hooks.component.planning.changes import ObjectChange
@@ -33,6 +34,7 @@ class ReleaseRun(ReachedRun):
         status = component.raw["status"] | {"gate": passed.model_dump(mode="json", exclude_defaults=True)}
         super().__init__(component.raw | {"status": status}, context, is_requested=True)
         self._stored = stored
+        self._writes_child = will_write_child(component.raw)
         kept = (gate.waiting and gate.waiting.kept) or {}
         self._kept = {entry: reason for reason, entries in kept.items() for entry in entries}
 
@@ -52,6 +54,10 @@ class ReleaseRun(ReachedRun):
         """The operator has found them, because it can read the other Components and their files."""
         return Takers({key: self._kept[entry_of(key)] for key in dropped if entry_of(key) in self._kept})
 
-    def _describe_hold(self, item: Item, loss: DataLoss, claim: str | None) -> ObjectChange:
+    def _describe_hold(self, item: Item, loss: DataLoss, claim: str | None, *, asks: bool) -> ObjectChange:
         """An approval is no consent to delete what is kept for another Component."""
-        return super()._describe_hold(item, NO_LOSS if claim else loss, claim)
+        if loss and self._writes_child:
+            claim = claim or "until the new or changed children have applied their sources, which may move it there"
+        if loss and claim:
+            claim += "; otherwise the operator will ask" if asks else "; otherwise it is deleted with its data"
+        return super()._describe_hold(item, NO_LOSS if claim else loss, claim, asks=asks)

@@ -67,13 +67,14 @@ class ComponentRun(ComponentPasses):
         kinds = await self._read_kinds(observed.target)
         remaining = await self._read_dropped(observed.target)
         snapshot = await self._read_snapshot(remaining, kinds)
-        forecast = await self._forecast_removal(snapshot, remaining, observed.target) if snapshot else None
+        asking = _find_asking(snapshot, self._items.values(), remaining) if snapshot else set()
+        forecast = await self._forecast_removal(snapshot, remaining, asking, observed.target) if snapshot else None
         deletions = forecast.deletions.objects if forecast else {}
         planned.changes += self._left_behind
         unchecked = observed.target.state.unchecked
         planned.changes += summarize_writes(self.writes, self._records, unchecked, deletions, kinds)
         if outcome.state is State.READY or outcome is DELETED:
-            planned.changes += self._describe_remaining(outcome, remaining, deletions)
+            planned.changes += self._describe_remaining(outcome, remaining, asking, deletions)
             planned.data_held = _find_held_data(outcome, deletions, planned.changes)
         planned.changes = await self._hide_secret_fields(self._mark_delayed(planned.changes))
         unready = {key: text for key, text in observed.unready.items() if key not in ended_waits}
@@ -194,19 +195,19 @@ class ComponentRun(ComponentPasses):
         return {write.key: write.before for write in self.writes if write.before and not write.after}
 
     async def _forecast_removal(
-        self, snapshot: Snapshot, remaining: Mapping[Key, Raw], target: ShadowCluster
+        self, snapshot: Snapshot, remaining: Mapping[Key, Raw], asking: Iterable[Key], target: ShadowCluster
     ) -> RemovalForecast:
         """Asks the engine about the objects that the plan has deleted, and about the dropped objects that remain."""
         keys = {*remaining, *self._deleted}
         records = [item for key, item in self._items.items() if key in keys]
         with needed_for_plan():
             access = ApiAccess(await target.resources(), target)
-            snapshot = _as_if_confirmed(snapshot, records, remaining)
+            snapshot = _as_if_confirmed(snapshot, asking)
             preview = await preview_snapshot(records, snapshot, access, kept=self._context.kept)
         return preview.forecast
 
     def _describe_remaining(
-        self, outcome: Outcome, remaining: Mapping[Key, Raw], deletions: Mapping[Key, Deletion]
+        self, outcome: Outcome, remaining: Mapping[Key, Raw], asking: Container[Key], deletions: Mapping[Key, Deletion]
     ) -> Iterator[ObjectChange]:
         """Yields the dropped objects that a finished operation has kept for good, or until a confirmation."""
         recorded = {item.key for item in outcome.changes.inventory or ()}
@@ -216,9 +217,10 @@ class ComponentRun(ComponentPasses):
                 yield orphan_change(item, *([f"is kept for {item.keptFor}"] if item.keptFor else []))
             elif item.key in was_needed:
                 loss = deletions[item.key].loss if item.key in deletions else NO_LOSS
-                yield self._describe_hold(item, loss, outcome.claims.get(item.key))
+                yield self._describe_hold(item, loss, outcome.claims.get(item.key), asks=item.key in asking)
 
-    def _describe_hold(self, item: Item, loss: DataLoss, claim: str | None) -> ObjectChange:
+    def _describe_hold(self, item: Item, loss: DataLoss, claim: str | None, *, asks: bool) -> ObjectChange:
+        """`asks` says whether its deletion needs a confirmation."""
         return hold_change(item, loss, claim)
 
     def _pruned_later(self, outcome: Outcome) -> list[Item]:
@@ -263,11 +265,15 @@ def _find_held_data(
     return {key: found.loss for key, found in deletions.items() if key in waiting and found.loses_data}
 
 
-def _as_if_confirmed(snapshot: Snapshot, records: Iterable[Item], remaining: Container[Key]) -> Snapshot:
-    """Confirms the deletions that would wait, so that the plan names all data that a confirmation destroys."""
+def _find_asking(snapshot: Snapshot, records: Iterable[Item], remaining: Container[Key]) -> set[Key]:
+    """Returns the remaining objects whose deletion needs a confirmation."""
     verdicts = find_verdicts((item for item in records if item.key in remaining), snapshot)
-    waiting = (snapshot.live[key] for key, verdict in verdicts.items() if verdict is Verdict.AFTER_CONSENT)
-    tokens = snapshot.policies.tokens | set(map(consent_token, waiting))
+    return {key for key, verdict in verdicts.items() if verdict is Verdict.AFTER_CONSENT}
+
+
+def _as_if_confirmed(snapshot: Snapshot, asking: Iterable[Key]) -> Snapshot:
+    """Confirms the deletions that would wait, so that the plan names all data that a confirmation destroys."""
+    tokens = snapshot.policies.tokens | {consent_token(snapshot.live[key]) for key in asking}
     return snapshot._replace(policies=snapshot.policies._replace(tokens=tokens))
 
 

@@ -13,7 +13,8 @@ from tests.support.component.user import config_map
 
 pytestmark = pytest.mark.core
 quick = pytest.mark.quick
-WEB = {"apps/web.yaml": child("web"), "web/b.yaml": config_map("b")}
+WEB_FILES = {"web/b.yaml": config_map("b")}
+WEB = {"apps/web.yaml": child("web")} | WEB_FILES
 VOLUME = {"shop/data.yaml": claim("data")}
 
 
@@ -27,7 +28,10 @@ async def test_the_plan_says_that_a_volume_moves_and_its_taker_waits_without_an_
         await pipeline.merge({"shop/data.yaml": None, "web/data.yaml": claim("data")}, wait=10)
         assert await state(pipeline, "web") == "Ready/WaitingForRelease"
         output = " ".join((await approve(pipeline, wait=40)).split())
-        assert "default/data (is kept until it has moved to Component default/web)" in output
+        assert (
+            "default/data (is kept until it has moved to Component default/web; otherwise the operator will ask)"
+            in output
+        )
         assert "DATA" not in output
         assert (await volume_uid(pipeline), await state(pipeline, "web")) == (uid, "Ready/Ready")
 
@@ -117,3 +121,43 @@ async def test_a_rename_needs_an_approval_although_the_waiting_release_of_the_ol
         await pipeline.merge({"shop/a.yaml": config_map("other")}, wait=10)
         await pipeline.merge({"apps/shop.yaml": child("store"), "store/a.yaml": config_map("a", text="1")}, wait=10)
         assert await state(pipeline, "store") == "Pending/WaitingForApproval"
+
+
+@quick
+@pytest.mark.parametrize("name", ["web", "new"])
+async def test_a_dependency_without_a_gate_waits_for_an_object_of_the_gated_component_that_depends_on_it(name):
+    def shop(dependency):
+        return {"apps/shop.yaml": child("shop", release=APPROVAL, dependencies=[{"name": dependency}])}
+
+    async with gated_shop(files=version("1") | WEB | VOLUME) as pipeline:
+        await pipeline.merge(shop("web"), wait=10)
+        uid = await volume_uid(pipeline)
+        taker = {f"apps/{name}.yaml": child(name), f"{name}/data.yaml": claim("data")}
+        await pipeline.merge({"shop/data.yaml": None} | shop(name) | taker, wait=60)
+        assert (await state(pipeline, name)).endswith("/WaitingForRelease")
+        await approve(pipeline, wait=70)
+        assert [await state(pipeline, each) for each in ("shop", name)] == ["Ready/Ready", "Ready/Ready"]
+        assert await volume_uid(pipeline) == uid
+
+
+@quick
+@pytest.mark.parametrize("moves", [True, False])
+async def test_the_approval_of_a_parent_deletes_no_data_that_a_new_child_may_take(moves):
+    old = {"shop/a.yaml": child("old"), "old/data.yaml": claim("data")}
+    async with gated_shop(files=old) as pipeline:
+        uid = await volume_uid(pipeline)
+        await pipeline.merge({"shop/a.yaml": child("new", "old" if moves else "web")} | WEB_FILES, wait=10)
+        output = " ".join((await approve(pipeline, wait=90)).split())
+        unmoved = "which may move it there; otherwise the operator will ask"
+        assert ("is taken from Component default/old" if moves else unmoved) in output
+        assert "destroys this data" not in output
+        assert await volume_uid(pipeline) == uid
+        assert ("confirm" in await pipeline.message("shop")) != moves
+
+
+@quick
+async def test_the_plan_says_if_data_that_may_move_is_otherwise_deleted_without_a_question():
+    async with gated_shop(files=version("1") | WEB | VOLUME) as pipeline:
+        await pipeline.merge({"apps/shop.yaml": child("shop", release=APPROVAL, prune="automatic")}, wait=10)
+        await pipeline.merge({"shop/data.yaml": None, "web/broken.yaml": "{{ fail }}"}, wait=10)
+        assert "; otherwise it is deleted with its data" in " ".join((await approve(pipeline)).split())

@@ -147,6 +147,16 @@ async def test_a_renamed_chart_keeps_its_objects_and_passwords_and_runs_no_insta
             assert (await team.uids(), (await team.user.live("Secret", "login"))["data"]) == (uids, password)
 
 
+@pytest.mark.core
+@pytest.mark.quick
+async def test_a_rename_replaces_a_hook_that_the_old_name_still_runs(tmp_path):
+    stuck, fixed = (hook_job("upgrade", "pre-upgrade", takes=takes) for takes in ("never", "1s"))
+    async with git_team(tmp_path, chart("shop", WEB)) as team:
+        await team.merge(chart("shop", WEB, stuck))
+        await team.merge(chart("store", WEB, fixed))
+        assert await team.states() == {"root": "Ready", "store": "Ready"}
+
+
 async def test_a_rename_that_leaves_data_behind_waits_for_a_confirmation(tmp_path):
     shared, own = (WEB, SETTINGS), claim("x").replace("name: x", "name: '{{ .Release.Name }}'")
     async with git_team(tmp_path, chart("shop", *shared, own, prune=CONFIRM_DATA)) as team:

@@ -15,7 +15,7 @@ from hooks.common.kube_types.objects import dig
 from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.engine.decide.applying.records import mark_unneeded
-from hooks.component.model.gate import APPROVER_PREFIX, NOW, waiting_release
+from hooks.component.model.gate import APPROVER_PREFIX, NOW, waiting_release, will_write_child
 from hooks.component.model.keys import entry_of
 from hooks.component.model.names import APPROVE
 from hooks.component.model.remedies import PASS_OTHER_RELEASE
@@ -74,6 +74,8 @@ async def _find_data(reader: CachedReader, obj: ObjectView, waiting: WaitingRele
     Data that an earlier release has dropped is left out, so that nobody has to delete it in order to approve a fix.
     So is data that moves to another Component, or may move.
     """
+    if will_write_child(obj.raw):
+        return (), Losses()
     component, now = require_component(obj.raw), reader.objects.cluster.clock.now()
     entries = set(waiting.dropped).difference(*(waiting.kept or {}).values())
     dropped = {item.key for item in component.status.inventory if entry_of(item.key) in entries}

@@ -208,6 +208,11 @@ class GateUser:
             raise ViolationError("a new password has run hooks, although a release waits")
         await self._check_rotation(old, is_approved=before["reason"] == "WaitingForWindow")
 
+    async def _find_waiting_secret(self) -> str:
+        """After a restore, the digests of the input Secrets are unknown. The status then names the rendered one."""
+        passed = dig(await self._admin.live("Component", NAME), "status", "gate", "passed", "inputSecrets")
+        return "default/values" if passed else "default/password"
+
     async def _check_rotation(self, old: str, *, is_approved: bool) -> None:
         """A short password may occur in a text by chance. If it must wait for that reason, the status says so."""
         new, condition = self._passwords.current, await self._condition()
@@ -217,7 +222,7 @@ class GateUser:
                 raise ViolationError(f"a new password has ended the approval: {condition['message']}")
         elif is_distinctive(old) and is_distinctive(new):
             raise ViolationError(f"the new password waits behind a release: {condition['message']}")
-        elif "default/values" in condition["message"]:
+        elif await self._find_waiting_secret() in condition["message"]:
             self._result.log(f"{new!r} waits to replace {old!r}")
             self._result.counts["short passwords that wait"] += 1
         else:

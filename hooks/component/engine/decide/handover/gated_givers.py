@@ -11,9 +11,14 @@ from typing import NamedTuple
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.handover.offers import Giver, Offers, has_dropped
+from hooks.component.engine.decide.handover.progress import pending_change
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.annotations import applied_digest
+from hooks.component.model.component import Component
+from hooks.component.model.dependencies import has_failed
+from hooks.component.model.gate import waiting_release
 from hooks.component.model.keys import component_key_of
+from hooks.component.model.parents import has_rendered
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.spec import ReleaseRules
 
@@ -39,7 +44,7 @@ def find_gated_givers(
     promised = set()
     for key, owner in sorted(owners.items()):
         giver = owner.component
-        if owner.will_drop(key) and not (owner.waits_for_taker or key in offers.givers):
+        if (owner.will_drop(key) or _is_before_gate(giver)) and not (owner.waits_for_taker or key in offers.givers):
             awaited = component_key_of(giver.raw)
             promised.add(key)
         elif not (key in offers.givers or dependents[key].adoption is AdoptionPolicy.ALWAYS):
@@ -49,3 +54,9 @@ def find_gated_givers(
         if giver.has_gate and not (is_released and is_unchanged):
             needing_approval, rules = component_key_of(giver.raw), giver.gate.rules
     return GatedGivers(needing_approval, awaited, frozenset(promised), rules)
+
+
+def _is_before_gate(giver: Component) -> bool:
+    """Says whether a release has yet to reach the gate, and so to say what it drops. It may depend on the taker."""
+    is_announced = pending_change(giver.raw) is not None and waiting_release(giver.raw) is None
+    return giver.has_gate and is_announced and not (has_failed(giver.raw) or has_rendered(giver.raw))

@@ -241,7 +241,8 @@ class _HookPlanner:
         if live is None:
             return self._plan_step(WriteAction.CREATE, started, None, hook)
         is_owned = is_owned_by(live, self._snapshot.owner)
-        if is_owned and has_own_finalizer(live) and hook.tracks_result:
+        is_taken = is_owned or self._snapshot.offers.allows(live)  # the former name no longer reads the result
+        if is_taken and has_own_finalizer(live) and hook.tracks_result:
             return self._plan_step(WriteAction.RELEASE, item, live)
         if is_deleting(live):
             return self._plan_wait(describe_deletion(live, f"the {self._event.name} hook creates it again"))
