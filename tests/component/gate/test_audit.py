@@ -128,6 +128,8 @@ async def test_a_release_that_waits_through_two_restores_still_owns_its_objects_
     backup = await back_up(cluster)
     for cluster_id in ("second", "third"):
         async with running_components() as restored:
+            # Each simulated cluster hands out the same series of UIDs, so this one shifts that of the Component.
+            backup.insert(0, {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": cluster_id}})
             await restore(restored, backup, cluster_id)
             await restored.user().until_status("Ready/WaitingForApproval", "need your confirmation")
             backup = await back_up(restored)

@@ -48,6 +48,7 @@ async def approve_second_release(user, **templates: str) -> None:
         await asyncio.sleep(10)
 
 
+@pytest.mark.quick
 async def test_the_running_revision_gets_the_password_and_the_approval_remains(cluster, user):
     await approve_second_release(user, hook=hook_job("migrate", "pre-upgrade"))
     runs, before = RunRecorder(cluster), (await user.live("Deployment", "web"))["spec"]

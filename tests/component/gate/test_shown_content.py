@@ -230,7 +230,7 @@ def test_secrets_show_only_their_keys_also_as_hooks():
     assert {"~ data.a: (hidden) → (hidden)", "+ data.pin: (hidden)"} <= set(field_lines(report))
     encoded = [b64encode(text).decode() for text in (b"first", b"second", b"true")]
     assert [text for text in ("exported-password", *encoded) if text in everything(report)] == []
-    assert "(hidden) stands for" in as_text(report)
+    assert "(hidden) replaces" in as_text(report)
 
 
 def test_what_comes_from_a_secret_input_is_hidden_on_both_sides():
@@ -278,8 +278,8 @@ def test_the_data_of_a_secret_hides_its_copies_but_no_names_and_switches():
 
 
 def test_a_copy_in_a_secret_hides_no_script_and_no_ordinary_word_but_a_password():
-    decoy = secret("s", a="psql -c 'drop table orders'", b="orders", c="short")
-    public = widget(script="psql -c 'drop table orders'", password="short", url="db://admin:short@db")
+    decoy = secret("s", a="psql -c 'drop table orders'", b="orders", c="dummy")
+    public = widget(script="psql -c 'drop table orders'", password="dummy", url="db://admin:dummy@db")
     assert field_lines(compare(revision(decoy), revision(decoy, public)))[1:] == [
         "+ spec.script: psql -c 'drop table orders'",
         "+ spec.password: (hidden)",

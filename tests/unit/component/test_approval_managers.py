@@ -25,3 +25,12 @@ def test_an_unknown_writer_of_the_spec_cannot_approve(manager, owns_spec, counts
     entry = {"manager": manager, "operation": "Update", "fieldsV1": fields}
     metadata = {"annotations": {APPROVE: "release:1"}, "managedFields": [entry]}
     assert read_approval({"metadata": metadata}).covers("release:1") == counts
+
+
+def test_only_an_update_of_the_annotation_itself_approves():
+    annotated = {"f:metadata": {"f:annotations": {f"f:{APPROVE}": {}}}}
+    applied = {"manager": "pipeline", "operation": "Apply", "fieldsV1": annotated}
+    other = {"manager": "kubectl-label", "operation": "Update", "fieldsV1": {"f:metadata": {"f:labels": {}}}}
+    for entries in ([], [applied], [other], [applied, other]):
+        metadata = {"annotations": {APPROVE: "release:1"}, "managedFields": entries}
+        assert not read_approval({"metadata": metadata}).covers("release:1")

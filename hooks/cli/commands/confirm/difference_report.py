@@ -28,7 +28,7 @@ _SCHEMA_FIELD = re.compile(r"spec\.versions\[[^]]*\]\.schema\.(?!.*\.default\b)"
 _SIGNS = {Action.NEW: "+", Action.CHANGED: "~", Action.REMOVED: "-", Action.UNCHANGED: " "}
 _FIELD_INDENT = " " * 8
 _CONTEXT_LINES = 2
-_MASKED = f"{REDACTED} stands for the data of a Secret, or for a value that comes from a Secret or repeats its data"
+_MASKED = f"{REDACTED} replaces the data of Secrets, and each value that comes from a Secret or equals its data"
 
 
 class Difference(NamedTuple):

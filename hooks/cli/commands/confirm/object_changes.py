@@ -168,7 +168,7 @@ def _find_defined_cluster_kinds(revision: StoredRevision) -> Iterator[tuple[str,
 
 
 def _find_running_events(component: Component, waiting: StoredRevision) -> set[str]:
-    """Returns the events whose Helm hooks the release runs. An earlier operator has not stored its operation."""
+    """Returns the events whose Helm hooks the release runs. The stored revision may lack its operation."""
     spec = component.spec
     operation = Operation.model_validate(waiting.operation) if waiting.operation else None
     if (spec and spec.skipHooks) or (operation and operation.stage is OperationStage.DONE):

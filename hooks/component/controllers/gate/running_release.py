@@ -48,7 +48,7 @@ class RunningRelease:
         if operation is None:
             at_rest = NextPass(component.requeue_interval.total_seconds())
             return Outcome(State.PENDING, Reason.WAITING_FOR_APPROVAL, Message(), at_rest)
-        if operation.rollback:  # it gets the current passwords by itself
+        if operation.rollback:  # a rollback always applies the current passwords
             self._has_current_secrets = revision is not None and await lacks_only_passwords(
                 component, self._inputs, revision
             )

@@ -55,3 +55,10 @@ def test_a_password_is_replaced_if_each_secret_field_is_known_to_be_right(runnin
 )
 def test_otherwise_nothing_is_replaced(running, waiting, new):
     assert rotate(running, waiting, new) is None
+
+
+def test_an_unknown_field_in_string_data_is_not_replaced_either():
+    running = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "login"}}
+    running["stringData"] = {"a": OLD, "b": "old-hash"}
+    fields = {"Secret/login": SecretFields({"data.a": (), "data.b": ()})}
+    assert rotate_passwords([running], fields, Passwords({"password": OLD}, {"password": NEW}, {NEW}), []) is None

@@ -75,6 +75,17 @@ OTHERS = {
     "another name": tuple([login("1", name), workload(name)] for name in ("db-test", "db-prod")),
     "a reference to another Secret": ([workload("a-0123abcd")], [workload("a-abcd0123")]),
     "an annotation with a meaning": ([workload(proxyImage="proxy:1")], [workload(proxyImage="proxy:2")]),
+    "a checksum that becomes a text": ([workload(a="a" * 64)], [workload(a="proxy:2")]),
+    "a text that becomes a checksum": ([workload(a="proxy:1")], [workload(a="a" * 64)]),
+    "another generated name": tuple([login("1", name), workload(name)] for name in ("a-0123abcd", "b-0123abcd")),
+    "a switch between two Secrets": tuple(
+        [login("1", "a-0123abcd"), login("2", "a-abcd0123"), workload(name)] for name in ("a-0123abcd", "a-abcd0123")
+    ),
+    "an unreadable certificate": tuple(
+        [manifest("ConfigMap", data={"a": f"-----BEGIN CERTIFICATE-----{text}-----END CERTIFICATE-----"})]
+        for text in "12"
+    ),
+    "another encoding": tuple([manifest("ConfigMap", data={"a": text})] for text in ("YWJjZGVm", "YWJj\nZGVm")),
     "a new annotation": ([workload()], [workload(sum="a" * 64)]),
     "an annotation of the object": tuple([manifest("Service", annotations={"a": end * 64})] for end in "ab"),
     "a key with dots": tuple([manifest("Widget", spec={"annotations.a": end * 64})] for end in "ab"),
@@ -92,6 +103,10 @@ def test_any_other_change_holds_the_rotation_back(before, after):
 
 def test_a_checksum_alone_does_not_restart_the_pods():
     assert not passes([workload(sum="a" * 64)], [workload(sum="b" * 64)])
+
+
+def test_a_new_hash_alone_does_not_restart_the_pods():
+    assert not passes(*([login("1", f"a-{end * 8}"), workload(f"a-{end * 8}")] for end in "01"))
 
 
 def with_certificate(pem, checksum, setting="on"):

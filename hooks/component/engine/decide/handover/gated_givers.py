@@ -1,6 +1,6 @@
 """Decides what a Component waits for before it takes over the objects of one with a gate.
 
-Otherwise whoever can commit could rename a Component, leave out its gate, and change its objects. So the taker needs an
+Without this, any committer could rename a Component, leave out its gate, and change its objects. So the taker needs an
 approval of its own, unless the giver's release drops the object, and the taker leaves its manifest as it is. If the
 taker has no windows, those of the giver apply to that release.
 """

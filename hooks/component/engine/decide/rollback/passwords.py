@@ -151,7 +151,8 @@ class _Updater:
         # A longer text may have got its password with the very change that is rolled back.
         is_one_line = "\n" not in ((is_data and _decode(applied)) or applied).strip()
         added = self._added if is_one_line or self._fields.hides_all else ()
-        return applied if _lacks(text, applied, [one for one in added if is_data or is_distinctive(one)]) else text
+        required = [password for password in added if is_data or is_distinctive(password)]
+        return applied if _lacks(text, applied, required) else text
 
     def _replace_changed(self, text: str, applied: str | None, path: str) -> str:
         """A password such as `postgres` may be in a text by chance, so it needs more evidence than a random one."""
